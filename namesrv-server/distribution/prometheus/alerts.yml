@@ -4,32 +4,49 @@ groups:
   - name: namesrv-outage
     interval: 5s
     rules:
-      # One alert for each incident of the servers with the same labels job, namespace, service and cluster. Size and place
-      # are no labels, because they change during an outage.
-      # The first part selects the labels: all target labels if the servers share them, and otherwise only the usual ones.
-      # It includes the servers of the last day, because the labels must not change when a pod disappears.
-      # The second part is the condition: peers confirm the failure, or most of the scraped servers report it.
-      # The rule needs no "for", because the servers report a young failure with the state pending.
-      # The alert ends 90 seconds late, after the alerts that it inhibits.
+      # Servers with the same labels job, namespace, service and cluster form a set, and get one alert for each incident.
+      # Each release of the Helm chart adds these rules again. The copies record the same series, so they can run together.
+
+      # The share of a set's scraped servers that report an incident which their peers have not confirmed.
+      - record: incident:namesrv_outage_reporters:ratio
+        expr: |-
+          count by (job, namespace, service, cluster, incident) (
+            max by (job, namespace, service, cluster, incident, instance) (
+              rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}))
+          / on (job, namespace, service, cluster) group_left ()
+          count by (job, namespace, service, cluster) (rocketmq_namesrv_up)
+
+      # The incidents that count now: peers confirm them, or most servers report them.
+      - record: incident:namesrv_outage_confirmed:count
+        expr: |-
+          count by (job, namespace, service, cluster, incident) (
+            rocketmq_namesrv_outage_brokers{state=~"down|shut_down"} or incident:namesrv_outage_reporters:ratio > 0.5)
+
+      # 1 if the servers of a set have the same target labels. Covers a day, so that a deleted pod changes nothing.
+      - record: service:namesrv_target_labels:count
+        expr: |-
+          count by (job, namespace, service, cluster) (count without (instance, pod) (max_over_time(up{job="namesrv"}[1d])))
+
+      # The size of each incident, with the labels of its alert: all target labels if the servers share them, and otherwise
+      # the usual ones. Size and place are no labels, because they change during an outage.
+      - record: incident:namesrv_outage_brokers:max90s
+        expr: |-
+          max without (instance, pod, state, scope, place, headline, routing, cause, advice, command) (
+              max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down|unconfirmed|rejected"}[90s]))
+            and on (job, namespace, service, cluster) service:namesrv_target_labels:count == 1
+          or on (job, namespace, service, cluster)
+          max by (job, namespace, service, cluster, env, team, incident) (
+            max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down|unconfirmed|rejected"}[90s]))
+
+      # Once it fires, the alert ends 90 seconds after the incident, so that a restart of the servers does not interrupt it.
       - alert: NamesrvOutage
         expr: |-
-          (
-            max without (instance, pod, state, scope, place, headline, routing, cause, advice, command) (
-                max_over_time(rocketmq_namesrv_outage_brokers[90s]))
-              and on (job, namespace, service, cluster) count by (job, namespace, service, cluster) (
-                count without (instance, pod) (max_over_time(up{job="namesrv"}[1d]))) == 1
-            or on (job, namespace, service, cluster)
-            max by (job, namespace, service, cluster, env, team, incident) (max_over_time(rocketmq_namesrv_outage_brokers[90s]))
-          ) and on (job, namespace, service, cluster, incident) (
-            max_over_time(rocketmq_namesrv_outage_brokers{state=~"down|shut_down"}[90s])
-            or
-            count by (job, namespace, service, cluster, incident) (
-                max by (job, namespace, service, cluster, incident, instance) (
-                  max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s])))
-              > on (job, namespace, service, cluster) group_left () count by (job, namespace, service, cluster) (
-                max by (job, namespace, service, cluster, instance) (
-                  rocketmq_namesrv_up or max_over_time(rocketmq_namesrv_outage_brokers{state=~"unconfirmed|rejected"}[90s]))) / 2
-          )
+          incident:namesrv_outage_brokers:max90s and on (job, namespace, service, cluster, incident) (
+            incident:namesrv_outage_confirmed:count
+            or max_over_time(incident:namesrv_outage_confirmed:count[90s])
+              and on (job, namespace, service, cluster, incident) ALERTS{alertname="NamesrvOutage",alertstate="firing"})
+        # The servers report a failure after about 25 seconds. To delay the page and ignore shorter outages, raise "for".
+        for: 0s
         labels:
           severity: critical
         # The texts prefer a confirmed report. When the incident has ended, they use one of its last reports.
@@ -49,6 +66,7 @@ groups:
 
       # The alerts on check_findings describe their problems in the same words as mqnamesrv status.
       # They name brokers and topics only with metricsPerBroker=true.
+      # Their titles name no server, so that the alerts of all servers in a notification have a common title.
       - alert: NamesrvTopicUnavailable
         expr: rocketmq_namesrv_check_findings{check=~"topic_unavailable|topics_skipped"} > 0
         for: 1m
@@ -56,14 +74,14 @@ groups:
           severity: critical
         annotations:
           summary: &title |-
-            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q,cause!=''}" $labels.instance $labels.check) -}}
+            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q,cause!='',exempt=''}" $labels.instance $labels.check) -}}
             {{ with $found | sortByLabel "object" -}}
-            {{ (first .).Labels.cause | reReplaceAll "[.]( .*)?$" "" }} ({{ if gt $value 1.0 }}1 of {{ $value }} findings, {{ end }}reported by {{ $labels.instance }})
+            {{ (first .).Labels.cause | reReplaceAll "[.]( .*)?$" "" }}{{ if gt $value 1.0 }} (1 of {{ $value }} findings){{ end }}
             {{- else -}}
-            {{ $labels.instance }} reports {{ $labels.check }}{{ if gt $value 1.0 }} {{ $value }} times{{ end }}
+            A name server reports {{ $labels.check }}{{ if gt $value 1.0 }} {{ $value }} times{{ end }}
             {{- end }}
           description: &problems |-
-            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q}" $labels.instance $labels.check) -}}
+            {{ $found := query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=%q,exempt=''}" $labels.instance $labels.check) -}}
             {{ if and (not $found) (match "^broker_(silent|late|cut_off|lost|borrowed)$" $labels.check) -}}
             {{ $found = query (printf "rocketmq_namesrv_problem_since_seconds{instance=%q,check=~'broker_(lost|borrowed|rejected)'}" $labels.instance) -}}
             {{ end }}{{ with $found | sortByLabel "object" -}}
@@ -79,7 +97,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Name server {{ $labels.instance }} is down'
+          summary: |-
+            {{ $down := query (printf "up{job='namesrv',namespace=%q,service=%q,cluster=%q} == 0" $labels.namespace $labels.service $labels.cluster) -}}
+            {{ if gt (len $down) 1 }}{{ len $down }} name servers are down{{ else }}Name server {{ $labels.instance }} is down{{ end }}
           description: 'Prometheus cannot scrape this name server, or no name server is configured. Running clients keep their routes. Run mqnamesrv status on another name server to see whether brokers have failed too.'
       # A deleted pod is no target any more. The pods of a StatefulSet are identified by name, because their addresses change.
       - alert: NamesrvMissing
@@ -125,8 +145,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'No broker is registered at {{ $labels.instance }}'
-          description: 'Clients of this name server get no routes. The brokers are down, cannot reach it, or lack it in namesrvAddr.'
+          summary: 'A name server has no brokers'
+          description: 'Clients of {{ $labels.instance }} get no routes. The brokers are down, cannot reach it, or lack it in namesrvAddr.'
       # A failed broker moves from one check to another, for example from late to lost. Each of the next three alerts then
       # keeps firing for 5 minutes while a broker is missing, so that it overlaps with the alert that follows.
       # The age of the oldest loss delays this alert. A "for" would add up the restarts of different brokers.
@@ -178,8 +198,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} rejects requests in its queue {{ $labels.lane }}'
-          description: 'The queue was full, requests waited too long, or memory was low.'
+          summary: 'A name server rejects requests'
+          description: 'The queue {{ $labels.lane }} of {{ $labels.instance }} was full, requests waited too long, or memory was low.'
       - alert: NamesrvScanLate
         expr: rocketmq_namesrv_scan_age_seconds > 30 unless rocketmq_namesrv_scan_age_seconds < 3 * rocketmq_namesrv_scan_interval_seconds
         labels:
@@ -244,10 +264,19 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} and {{ $labels.peer }} have different routes'
           description: 'Clients get different routes from these name servers. The setting comparePeers enables this check.'
+      - alert: NamesrvMasterCrashing
+        expr: rocketmq_namesrv_check_findings{check="master_crashing"} > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: *title
+          description: *problems
+
+      # A group is exempt if NamesrvOutage reports it, or if it has no topic of an application.
       - alert: NamesrvMasterMissing
         expr: |-
           rocketmq_namesrv_check_findings{check="group_without_master"} > 0
-            and on (instance, check) time() - rocketmq_namesrv_problem_since_seconds >= 300
+            and on (instance, check) time() - rocketmq_namesrv_problem_since_seconds{exempt=""} >= 300
         labels:
           severity: critical
         annotations:

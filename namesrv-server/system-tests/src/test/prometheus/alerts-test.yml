@@ -324,6 +324,19 @@ tests:
     alert_rule_test:
       - {eval_time: 9m, alertname: NamesrvRegistrationsRefused, exp_alerts: []}
 
+  # NamesrvMasterCrashing
+  - name: a master keeps crashing
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="master_crashing"}
+        values: 0 1
+    alert_rule_test:
+      - {eval_time: 0m, alertname: NamesrvMasterCrashing, exp_alerts: []}
+    promql_expr_test:
+      - eval_time: 1m
+        expr: count(ALERTS{alertname="NamesrvMasterCrashing",alertstate="firing"})
+        exp_samples: [{value: 1}]
+
   # NamesrvMasterMissing
   - name: a group has no master
     interval: 1m
@@ -703,7 +716,7 @@ tests:
         alertname: NamesrvTopicUnavailable
         exp_alerts:
           - exp_labels: {instance: a, check: topic_unavailable, severity: critical}
-            exp_annotations: {summary: "One (1 of 2 findings, reported by a)", description: "One. Two. Effect. Action. Command: `repair t1`. Run mqnamesrv status on this server for all names and commands."}
+            exp_annotations: {summary: "One (1 of 2 findings)", description: "One. Two. Effect. Action. Command: `repair t1`. Run mqnamesrv status on this server for all names and commands."}
     promql_expr_test:
       - eval_time: 1m
         expr: count(ALERTS{alertname="NamesrvTopicUnavailable",alertstate="firing"})
@@ -787,7 +800,7 @@ tests:
         alertname: NamesrvBrokerSilent
         exp_alerts:
           - exp_labels: {instance: a, check: broker_silent, severity: warning}
-            exp_annotations: {summary: "a reports broker_silent", description: "Evicted. Effect. Action. Run mqnamesrv status on this server for all names and commands."}
+            exp_annotations: {summary: "A name server reports broker_silent", description: "Evicted. Effect. Action. Run mqnamesrv status on this server for all names and commands."}
   - name: masters restart back to back
     interval: 1m
     input_series:

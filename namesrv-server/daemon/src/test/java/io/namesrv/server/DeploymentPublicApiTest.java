@@ -5,6 +5,7 @@ import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.PublicApi;
 import io.namesrv.server.admin.AdminService;
+import io.namesrv.server.observe.metrics.AlertRules;
 import io.namesrv.server.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,11 +58,9 @@ class DeploymentPublicApiTest {
     @Test
     void alerts_and_their_labels_equal_their_list() throws IOException {
         Set<String> lines = new TreeSet<>();
-        for (JSONObject group : yaml("prometheus/alerts.yml").getList("groups", JSONObject.class)) {
-            for (JSONObject rule : group.getList("rules", JSONObject.class)) {
-                rule.getJSONObject("labels")
-                        .forEach((label, value) -> lines.add(rule.get("alert") + " " + label + "=" + value));
-            }
+        for (JSONObject rule : AlertRules.read()) {
+            rule.getJSONObject("labels")
+                    .forEach((label, value) -> lines.add(rule.get("alert") + " " + label + "=" + value));
         }
 
         PublicApi.assertListed("public-alerts.txt", List.copyOf(lines));

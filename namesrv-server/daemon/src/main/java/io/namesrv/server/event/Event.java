@@ -28,7 +28,8 @@ public record Event(long seq, Instant at, EventDetails details) {
             Optional<String> reason,
             Optional<QueueData> queues,
             Optional<String> zone,
-            Optional<Instant> lastSeen) {
+            Optional<Instant> lastSeen,
+            Optional<Boolean> outOfService) {
 
         /** Returns the texts that a search examines: names, addresses and the description. */
         public Stream<String> searchableTexts() {
@@ -49,7 +50,11 @@ public record Event(long seq, Instant at, EventDetails details) {
                             cluster.orElse(null),
                             broker.orElse(null),
                             id.map(number -> new EventDetails.Member(
-                                            number, addr.orElse(""), zone.orElse(null), lastSeen.orElse(null)))
+                                            number,
+                                            addr.orElse(""),
+                                            zone.orElse(null),
+                                            lastSeen.orElse(null),
+                                            outOfService.orElse(false)))
                                     .orElse(null),
                             topic.orElse(null),
                             peer.orElse(null),
@@ -75,6 +80,7 @@ public record Event(long seq, Instant at, EventDetails details) {
                 Optional.ofNullable(details.reason()),
                 Optional.ofNullable(details.queues()),
                 Optional.ofNullable(details.zone()),
-                Optional.ofNullable(details.lastSeen()));
+                Optional.ofNullable(details.lastSeen()),
+                details.outOfService() ? Optional.of(true) : Optional.empty());
     }
 }

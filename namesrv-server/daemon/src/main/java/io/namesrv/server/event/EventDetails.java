@@ -34,12 +34,14 @@ public record EventDetails(
      *
      * @param zone null if the member has none, or if the event does not state it
      * @param lastSeen the last heartbeat of an evicted member; null in other events
+     * @param outOfService whether the group was out of service when the member was removed or demoted
      */
     public record Member(
             long id,
             String addr,
             @Nullable String zone,
-            @Nullable Instant lastSeen) {
+            @Nullable Instant lastSeen,
+            boolean outOfService) {
         public Member {
             addr = Objects.requireNonNull(truncate(addr));
             zone = truncate(zone);
@@ -80,23 +82,27 @@ public record EventDetails(
         return member == null ? null : member.lastSeen();
     }
 
-    /** Returns a copy with the given broker. */
-    public EventDetails broker(BrokerLiveInfo broker) {
-        return broker(broker, null);
+    public boolean outOfService() {
+        return member != null && member.outOfService();
     }
 
-    /** Returns a copy with the given broker and its last heartbeat. */
-    public EventDetails broker(BrokerLiveInfo broker, @Nullable Instant lastSeen) {
+    /** Returns a copy with the given broker. */
+    public EventDetails broker(BrokerLiveInfo broker) {
+        return broker(broker, null, false);
+    }
+
+    /** Returns a copy with the given broker, which was removed or demoted. */
+    public EventDetails broker(BrokerLiveInfo broker, @Nullable Instant lastSeen, boolean outOfService) {
         String zone = broker.zoneName().isEmpty() ? null : broker.zoneName();
         return broker(
                 broker.clusterName(),
                 broker.brokerName(),
-                new Member(broker.brokerId(), broker.brokerAddr(), zone, lastSeen));
+                new Member(broker.brokerId(), broker.brokerAddr(), zone, lastSeen, outOfService));
     }
 
     /** Returns a copy with the given broker. */
     public EventDetails broker(String clusterName, String name, long brokerId, String brokerAddr) {
-        return broker(clusterName, name, new Member(brokerId, brokerAddr, null, null));
+        return broker(clusterName, name, new Member(brokerId, brokerAddr, null, null, false));
     }
 
     private EventDetails broker(String clusterName, String name, Member affected) {

@@ -34,6 +34,7 @@ final class PeerQueryDispatcher {
         this.tables = new PeerQueryProcessor(
                 routes,
                 routeModule.drains(),
+                routeModule.removals().brokers(),
                 state.keyTimes(),
                 routeModule.silence()::observations,
                 context.dynamicConfig(),

@@ -74,7 +74,7 @@ public record RouteModule(
                         new RouteChangeMetrics(context.metrics()),
                         removals.topics(),
                         drains,
-                        new RouteEventRecorder(context.eventLog(), routes, context.clock())));
+                        new RouteEventRecorder(context.eventLog(), routes, removals.plannedWork(), context.clock())));
         KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);
         context.dynamicConfig().addListener(watchers::onSettingsChanged);
 

@@ -121,7 +121,8 @@ class EventLogTest {
                         "reason",
                         "queues",
                         "zone",
-                        "lastSeen");
+                        "lastSeen",
+                        "outOfService");
         assertThat(json.getString("at")).isEqualTo("2023-11-14T22:13:20.123Z");
         assertThat(json.getString("kind")).isEqualTo("broker_registered");
         assertThat(json.getString("cluster")).isEqualTo("c\n1");
@@ -168,7 +169,8 @@ class EventLogTest {
 
     @Test
     void zone_of_a_broker_is_read_back_from_json() {
-        var member = new EventDetails.Member(1, "10.0.0.1:10911", "east-b", Instant.parse("2026-01-01T00:00:00Z"));
+        var member =
+                new EventDetails.Member(1, "10.0.0.1:10911", "east-b", Instant.parse("2026-01-01T00:00:00Z"), true);
         Event event = new Event(
                 1,
                 Instant.EPOCH,

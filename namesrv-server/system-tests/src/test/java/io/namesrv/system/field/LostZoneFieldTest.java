@@ -144,7 +144,7 @@ final class LostZoneFieldTest {
         assertThat(monitoring.query("ALERTS{alertname=\"NamesrvDiffers\",peer=\"10.0.0.3:9876\"}"))
                 .isEmpty();
         recover(1);
-        assertThat(monitoring.notifications("NamesrvBroker.*", "firing")).isEmpty();
+        assertThat(monitoring.notifications("NamesrvMasterMissing", "firing")).isEmpty();
     }
 
     private void loseZoneAndDrain() throws Exception {

@@ -50,7 +50,7 @@ final class Monitoring {
     }
 
     private static String withAddresses(String text) {
-        return text.replaceAll("ns(\\d):", "10.0.0.$1:").replaceAll("(alertmanager|pager):(?=\\d)", "127.0.0.1:");
+        return text.replaceAll("ns(\\d):", "10.0.0.$1:").replaceAll("(alertmanager|pager|chat):(?=\\d)", "127.0.0.1:");
     }
 
     /** Runs the manual's command for maintenance. */
@@ -69,6 +69,14 @@ final class Monitoring {
                 .map(message -> message.getJSONArray("alerts").getJSONObject(0))
                 .map(alert -> alert.getByPath("labels.severity") + " " + alert.getByPath("labels.alertname") + ": "
                         + alert.getByPath("annotations.summary"))
+                .toList();
+    }
+
+    /** Returns the common title of each notification that has reached the pager. */
+    List<String> pages() {
+        return messages("firing")
+                .filter(message -> message.getString("receiver").equals("on-call"))
+                .map(message -> String.valueOf(message.getByPath("commonAnnotations.summary")))
                 .toList();
     }
 

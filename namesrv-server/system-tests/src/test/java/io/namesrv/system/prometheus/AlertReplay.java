@@ -2,6 +2,7 @@ package io.namesrv.system.prometheus;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import com.alibaba.fastjson2.JSONPath;
 import io.namesrv.server.observe.metrics.AlertRules;
 import io.namesrv.server.support.Checkout;
 import java.io.IOException;
@@ -22,10 +23,23 @@ final class AlertReplay {
 
     private static final int SCRAPE_SECONDS = 15;
     private static final int GROUP_WAIT_SECONDS = 30;
-    private static final String OUTAGE = "ALERTS{alertname=\"NamesrvOutage\"}";
+    private static final String OUTAGE = "ALERTS{alertname=\"NamesrvOutage\",alertstate=\"firing\"}";
 
     private final Map<Integer, List<String>> titlesByTime = new TreeMap<>();
     private String silenced = "NamesrvAbsent";
+    private final Map<Integer, String> missingMastersByTime = new TreeMap<>();
+    private String pageDelay = "0s";
+
+    /** Expects that all servers raise NamesrvMasterMissing with this title, or that none does for {@link #ENDED}. */
+    void expectMasterMissingAt(int second, String title) {
+        missingMastersByTime.put(second, title);
+        silenced += "|NamesrvMasterMissing";
+    }
+
+    /** Edits the rule as its comment describes. */
+    void delayPage(String duration) {
+        pageDelay = duration;
+    }
 
     /** Expects that Alertmanager can have sent exactly the incidents 1, 2 and so on at this time, after its default wait. */
     void expectAt(int second, String... titles) {
@@ -47,12 +61,16 @@ final class AlertReplay {
                 .group(1);
     }
 
-    /** Asserts the expected titles, that each outage starts only once, and that the manual mutes all other alerts. */
+    /** Asserts the expected titles, that each outage starts only once, and that no other alert pages. */
     void verify(RecordedCluster cluster, Path directory) throws Exception {
-        List<JSONObject> rules = AlertRules.read().stream()
-                .filter(rule -> rule.getJSONObject("labels").containsValue("critical"))
+        List<JSONObject> rules = AlertRules.readAll().stream()
+                .filter(rule -> rule.containsKey("record")
+                        || rule.getJSONObject("labels").containsValue("critical"))
                 .toList();
-        rules.forEach(rule -> rule.getJSONObject("annotations").remove("description")); // it contains random ports
+        for (JSONObject rule : rules) {
+            JSONPath.remove(rule, "$.annotations.description"); // it contains random ports
+            rule.replace("for", "0s", pageDelay);
+        }
         Files.writeString(
                 directory.resolve("rules.json"),
                 JSON.toJSONString(Map.of("groups", List.of(Map.of("name", "all", "rules", rules)))));
@@ -100,15 +118,31 @@ final class AlertReplay {
                     .toList();
             tests.add(Map.of("eval_time", second + "s", "alertname", "NamesrvOutage", "exp_alerts", alerts));
         });
+        missingMastersByTime.forEach((second, title) -> {
+            List<?> alerts = IntStream.range(0, title.equals(ENDED) ? 0 : 3)
+                    .mapToObj(server -> Map.of(
+                            "exp_labels",
+                                    Map.of(
+                                            "job",
+                                            "namesrv",
+                                            "severity",
+                                            "critical",
+                                            "check",
+                                            "group_without_master",
+                                            "instance",
+                                            "ns" + server),
+                            "exp_annotations", Map.of("summary", title)))
+                    .toList();
+            tests.add(Map.of("eval_time", second + "s", "alertname", "NamesrvMasterMissing", "exp_alerts", alerts));
+        });
         return tests;
     }
 
     private List<Object> countTests(int end) throws IOException {
         int outages = titlesByTime.values().stream().mapToInt(List::size).max().orElse(0);
         String starts = "sum(count_over_time((%1$s unless %1$s offset 5s)[1h:5s])) or vector(0)".formatted(OUTAGE);
-        String others = """
-                count_over_time((ALERTS{alertstate="firing",alertname!~"NamesrvOutage|%s"}
-                    unless (ALERTS{alertname=~"%s"} and on () %s))[1h:5s])""".formatted(silenced, findInManual("target_matchers"), OUTAGE);
+        String others =
+                "count_over_time(ALERTS{alertstate='firing',alertname!~'NamesrvOutage|%s'}[1h])".formatted(silenced);
         return List.of(
                 Map.of("eval_time", end + "s", "expr", starts, "exp_samples", List.of(Map.of("value", outages))),
                 Map.of("eval_time", end + "s", "expr", others, "exp_samples", List.of()));

@@ -1,5 +1,6 @@
 package io.namesrv.system.prometheus;
 
+import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.system.prometheus.RecordedCluster.Fault;
 import java.nio.file.Path;
 import java.util.List;
@@ -178,6 +179,78 @@ final class NotificationsTest {
         cluster.startServer(0);
         cluster.run(300);
 
+        alerts.verify(cluster, directory);
+    }
+
+    private void expectMasterMissingAfter(int seconds, String title) throws Exception {
+        cluster.run(seconds);
+        alerts.expectMasterMissingAt(cluster.now(), title);
+    }
+
+    @Test
+    void shutdown_notifies_after_five_minutes_although_another_group_has_an_outage() throws Exception {
+        cluster.fail(Fault.KILL, "a0");
+        expectAfter(90, GROUP_A + LOST);
+        cluster.fail(Fault.SHUTDOWN, "b0");
+        expectMasterMissingAfter(295, AlertReplay.ENDED);
+        expectMasterMissingAfter(10, "b has no master (1 of 2 findings)");
+        alerts.verify(cluster, directory);
+    }
+
+    @Test
+    void shutdown_of_a_borrowed_master_is_no_outage() throws Exception {
+        cluster.cutOffFromBrokers(0);
+        cluster.run(150);
+        cluster.fail(Fault.SHUTDOWN, "b0");
+        expectMasterMissingAfter(305, "b has no master");
+        alerts.verify(cluster, directory);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"KILL", "DEAD_MACHINE"})
+    void drained_group_notifies_after_five_minutes_and_only_while_a_slave_runs(Fault fault) throws Exception {
+        cluster.drain("a");
+        cluster.drain("b");
+        cluster.fail(fault, "a0", "b0");
+        expectMasterMissingAfter(295, AlertReplay.ENDED);
+        expectMasterMissingAfter(10, "a has no master");
+        cluster.fail(Fault.KILL, "a1");
+        expectMasterMissingAfter(30, AlertReplay.ENDED);
+        alerts.verify(cluster, directory);
+    }
+
+    @Test
+    void master_that_is_demoted_without_a_successor_notifies() throws Exception {
+        cluster.startLike("a0", "a0", master -> master.id(2));
+        expectAfter(90, GROUP_A + " has become a slave, and producers cannot send to its group");
+        cluster.promote("a1");
+        expectAfter(150);
+        alerts.verify(cluster, directory);
+    }
+
+    @Test
+    void renamed_group_and_group_without_topics_of_applications_do_not_notify() throws Exception {
+        cluster.startLike(
+                "a0",
+                "test0",
+                broker -> broker.name("test").addr("10.2.9.1:10911").topics(new Topic("TBW102"), new Topic("test")));
+        cluster.startLike("test0", "test1", broker -> broker.id(1).addr("10.2.9.2:10911"));
+        cluster.fail(Fault.KILL, "test0", "b0");
+        cluster.run(10);
+        cluster.startLike("b0", "renamed0", broker -> broker.name("renamed"));
+        cluster.run(330);
+        alerts.verify(cluster, directory);
+    }
+
+    @Test
+    void delay_of_the_page_ignores_shorter_outages() throws Exception {
+        alerts.delayPage("1m");
+        cluster.fail(Fault.KILL, "b0");
+        cluster.run(60);
+        cluster.recover("b0");
+        expectAfter(120);
+        cluster.fail(Fault.KILL, "b0");
+        expectAfter(150, GROUP_B + LOST);
         alerts.verify(cluster, directory);
     }
 }

@@ -47,6 +47,27 @@ final class PromtoolTest {
         new Promtool(directory).assertSucceeds("test", "rules", "src/test/prometheus/alerts-test.yml");
     }
 
+    /** Each release of the Helm chart adds a copy of the rules. */
+    @Test
+    void two_copies_of_the_rules_raise_one_outage_for_each_set_of_servers() throws Exception {
+        Files.copy(SHARE.resolve("prometheus/alerts.yml"), directory.resolve("first.yml"));
+        Files.copy(SHARE.resolve("prometheus/alerts.yml"), directory.resolve("second.yml"));
+        Path test = Files.writeString(directory.resolve("test.yml"), """
+                rule_files: [first.yml, second.yml]
+                tests:
+                  - interval: 1m
+                    input_series:
+                      - {series: 'rocketmq_namesrv_up{service="one"}', values: 1+0x4}
+                      - {series: 'rocketmq_namesrv_outage_brokers{service="one",state="unconfirmed"}', values: 1 1 stale}
+                      - {series: 'rocketmq_namesrv_outage_brokers{service="two",state="down"}', values: 1+0x4}
+                    promql_expr_test:
+                      - {eval_time: 1m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 2}]}
+                      - {eval_time: 4m, expr: 'count(ALERTS{alertstate="firing"})', exp_samples: [{value: 1}]}
+                """);
+
+        new Promtool(directory).assertSucceeds("test", "rules", test.toString());
+    }
+
     @Test
     void expressions_of_the_dashboard_are_valid() throws Exception {
         String dashboard =

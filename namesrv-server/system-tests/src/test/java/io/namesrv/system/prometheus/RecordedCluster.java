@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -190,7 +191,9 @@ final class RecordedCluster implements AutoCloseable {
 
     private void fail(Fault fault, TestBroker broker, int server) throws IOException {
         Link link = new Link(broker.addr(), server);
-        failed.add(link);
+        if (!failed.add(link)) {
+            return;
+        }
         if (fault == Fault.DEAD_MACHINE) {
             cutSince.put(link, now());
         } else if (fault != Fault.FREEZE && running.contains(server)) {
@@ -215,6 +218,14 @@ final class RecordedCluster implements AutoCloseable {
     void promote(String name) throws IOException {
         brokers.put(name, broker(name).id(0).stateVersion(2));
         register(broker(name));
+    }
+
+    /** Starts a broker that differs from another one, or changes a running broker if both names are equal. */
+    void startLike(String other, String name, UnaryOperator<TestBroker> change) throws IOException {
+        TestBroker broker = change.apply(broker(other));
+        brokers.values().removeIf(previous -> previous.addr().equals(broker.addr()));
+        brokers.put(name, broker);
+        recover(name);
     }
 
     void cutOffFromBrokers(int server) throws IOException {

@@ -9,14 +9,19 @@ import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
+import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.finding.Phrase;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.route.change.MasterCrashes;
 import io.netty.util.NetUtil;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,35 +35,69 @@ final class BrokerChecks {
     /** The time for an election, and for the registration that reports its result. */
     private static final Duration ELECTION_TIME = Duration.ofMinutes(1);
 
+    /** During an ordinary restart, the finding about the lost broker is enough. */
+    private static final Duration RESTART_TIME = Duration.ofMinutes(1);
+
+    private static final int CRASHES_MIN = 3;
+
     private final FirstSeen withoutRole = new FirstSeen();
 
-    /** Finds broker groups that have only slaves, or that had only slaves until these failed too. */
+    /** Finds broker groups that have only slaves, or that have no members since their master shut down in service. */
     static void withoutMaster(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         GroupStates states = inspection.states();
         states.groups().keySet().stream()
                 .filter(group -> states.of(group) == GroupState.WITHOUT_MASTER)
                 .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
-        states.outages().stream()
-                .filter(outage -> hasOutlivedMaster(outage, states))
-                .map(Outage::group)
-                .distinct()
-                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
+        OutageChecks.reported(states, inspection.config()).stream()
+                .filter(outage -> outage.kind() == Outage.Kind.SHUT_DOWN && !outage.outOfService())
+                .filter(outage -> outage.since().plus(RESTART_TIME).isBefore(inspection.now()))
+                .filter(outage -> states.isMissingMaster(outage) && states.of(outage.group()) == GroupState.LOST)
+                .forEach(outage -> findings.add(describeWithoutMaster(outage.group(), inspection)));
     }
 
-    private static boolean hasOutlivedMaster(Outage member, GroupStates states) {
-        return member.kind() != Outage.Kind.SHUT_DOWN
-                && states.of(member.group()) == GroupState.LOST
-                && states.outageOf(member.group())
-                        .filter(master -> master.since().plus(ELECTION_TIME).isBefore(member.since()))
-                        .isPresent();
+    /** Returns the groups whose missing master needs no alert of its own: an outage reports them, or nobody uses them. */
+    static Set<String> exemptFromAlert(Inspection inspection, List<Incident> incidents) {
+        GroupStates states = inspection.states();
+        List<PeerView> peers = inspection.sources().servers().peers();
+        Set<String> exempt = new HashSet<>();
+        incidents.forEach(incident -> exempt.addAll(incident.groups()));
+        for (String group : states.groups().keySet()) {
+            boolean isUnused = states.topics(group) > 0 && !states.hasTopics(group);
+            // A server that has started after the failure does not know it.
+            boolean isOutageAtPeer = states.outageOf(group).isEmpty()
+                    && peers.stream()
+                            .anyMatch(peer -> peer.responds()
+                                    && !peer.brokers().of(group).failedMasters().isEmpty());
+            if (isUnused || isOutageAtPeer) {
+                exempt.add(group);
+            }
+        }
+        return exempt;
+    }
+
+    /** Finds masters that keep crashing. Each absence can be too short for any other check. */
+    static void crashing(Inspection inspection, Findings findings) {
+        inspection.sources().removals().crashes().byGroup(inspection.now()).forEach((group, crashes) -> {
+            if (crashes.size() >= CRASHES_MIN) {
+                Phrase cause = Phrase.of(
+                        "The master of {} at {} was lost {} times within {} minutes.",
+                        group,
+                        crashes.get(crashes.size() - 1).address(),
+                        crashes.size(),
+                        MasterCrashes.PERIOD.toMinutes());
+                findings.add(new Finding(group, cause).startedBy(crashes.get(0).at()));
+            }
+        });
     }
 
     private static Finding describeWithoutMaster(String group, Inspection inspection) {
         Optional<Outage> master = inspection.states().outageOf(group);
         List<String> addresses = master.map(Outage::address).stream().toList();
-        Finding finding = new Finding(group, Phrase.of("{} has no master.", group), addresses, List.of());
-        return master.filter(outage -> !OutageChecks.isSingleFailure(outage, inspection))
+        Finding finding = new Finding(group, Phrase.of("{} has no master.", group), addresses, List.of())
+                .startedBy(master.map(Outage::since).orElse(Instant.MAX));
+        return master.filter(outage ->
+                        outage.kind() == Outage.Kind.DEMOTED || !OutageChecks.isSingleFailure(outage, inspection))
                 .map(outage -> OutageChecks.advise(finding, outage, inspection))
                 .orElse(finding);
     }

@@ -43,8 +43,9 @@ record BrokerFailure(Outage outage, Location location, Instant since, boolean is
         return outage.kind() == Kind.SHUT_DOWN ? Condition.SHUT_DOWN : Condition.DOWN;
     }
 
-    boolean isShutdown() {
-        return condition() == Condition.SHUT_DOWN;
+    /** Returns whether the broker has shut down, or has left while its group was out of service. */
+    boolean isPlanned() {
+        return condition() == Condition.SHUT_DOWN || outage.outOfService();
     }
 
     String group() {

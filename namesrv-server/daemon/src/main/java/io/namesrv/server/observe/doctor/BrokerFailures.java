@@ -30,6 +30,9 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
     /** The age of a silent broker counts from its last heartbeat, so the checks must also have seen it for this time. */
     private static final Duration OBSERVED_MIN = Duration.ofSeconds(15);
 
+    /** A removal of this age needs no observation. A restarted server must report it before its alert ends. */
+    private static final Duration SETTLED_AGE = Duration.ofMinutes(1);
+
     /** @param firstSeen also dates the rejected and the borrowed brokers, whose outages have no start */
     static BrokerFailures locate(
             List<Outage> outages, GroupStates states, ClusterSources sources, FirstSeen firstSeen, Instant now) {
@@ -54,7 +57,9 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
                 boolean hasStart = outage.kind() != Kind.REJECTED && outage.kind() != Kind.BORROWED;
                 Instant seenAt = seen.getOrDefault(keyOf(outage), now);
                 Instant since = hasStart ? outage.since() : seenAt;
-                boolean hasLasted = !now.isBefore(since.plus(AGE_MIN)) && !now.isBefore(seenAt.plus(OBSERVED_MIN));
+                boolean isSettled = outage.kind().isRemoval() && now.isAfter(since.plus(SETTLED_AGE));
+                boolean hasLasted =
+                        isSettled || (!now.isBefore(since.plus(AGE_MIN)) && !now.isBefore(seenAt.plus(OBSERVED_MIN)));
                 items.add(new BrokerFailure(outage, location, since, states.isMissingMaster(outage), hasLasted));
             }
         }
@@ -66,10 +71,10 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
         return outage.name() + " " + outage.address();
     }
 
-    /** Returns the names of the brokers that have failed together with another group, and not by a shutdown. */
+    /** Returns the names of the brokers that have failed together with another group, and not in planned work. */
     Set<String> failedTogether() {
         List<BrokerFailure> unplanned =
-                items.stream().filter(failure -> !failure.isShutdown()).toList();
+                items.stream().filter(failure -> !failure.isPlanned()).toList();
         return BrokerFailure.incidents(unplanned).stream()
                 .filter(BrokerFailure::hasSeveralGroups)
                 .flatMap(List::stream)

@@ -29,7 +29,7 @@ final class IncidentDescription {
 
     private final List<Location> brokers;
 
-    /** All failures, without the harmless shutdowns. */
+    /** All failures, without harmless planned work. */
     private final List<BrokerFailure> failures;
 
     private final List<BrokerFailure> incident;
@@ -54,7 +54,7 @@ final class IncidentDescription {
         this.masters = masters;
         this.exposed = new HashSet<>(brokers);
         all.items().stream()
-                .filter(failure -> failure.isShutdown() || failure.since().isBefore(since))
+                .filter(failure -> failure.isPlanned() || failure.since().isBefore(since))
                 .forEach(failure -> exposed.remove(failure.location()));
         exposed.addAll(locationsOf(incident));
     }
@@ -158,6 +158,7 @@ final class IncidentDescription {
         return switch (master.outage().kind()) {
             case REJECTED -> Phrase.of("{} is rejected by this name server", name);
             case SHUT_DOWN -> Phrase.of("{} shut down", name);
+            case DEMOTED -> Phrase.of("{} has become a slave", name);
             case EVICTED, DISCONNECTED, REPLACED -> Phrase.of("{} is lost", name);
             default -> Phrase.of("{} does not respond", name);
         };

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -47,6 +48,7 @@ public final class Inspector implements AutoCloseable {
     private final Semaphore permits = new Semaphore(MAX_PENDING);
     private volatile Optional<CheckReport> latest = Optional.empty();
     private volatile List<Incident> incidents = List.of();
+    private volatile Set<String> exemptGroups = Set.of();
 
     public Inspector(StandingChecks checks, DynamicConfig config, ServerPhase phase, JobScheduler scheduler) {
         this.clock = phase.clock();
@@ -101,13 +103,20 @@ public final class Inspector implements AutoCloseable {
         return incidents;
     }
 
-    /** Returns the oldest problems of each check in the latest run. Does not block. */
+    /** Returns the oldest problems of each check in the latest run, and as many exempt ones. Does not block. */
     public List<ProblemList.Problem> latestProblems(int perCheck) {
-        Map<String, Integer> counts = new HashMap<>();
+        Map<List<?>, Integer> counts = new HashMap<>();
         return latest.map(ProblemList::of).map(ProblemList::items).orElse(List.of()).stream()
                 .sorted(Comparator.comparing(ProblemList.Problem::since))
-                .filter(problem -> counts.merge(problem.check(), 1, Integer::sum) <= perCheck)
+                .filter(problem ->
+                        counts.merge(List.of(problem.check(), isExempt(problem)), 1, Integer::sum) <= perCheck)
                 .toList();
+    }
+
+    /** Returns whether a problem of the latest run must not raise the alert of its check. Does not block. */
+    public boolean isExempt(ProblemList.Problem problem) {
+        return problem.check().equals(CheckName.GROUP_WITHOUT_MASTER.label())
+                && exemptGroups.contains(problem.object());
     }
 
     @Override
@@ -155,6 +164,7 @@ public final class Inspector implements AutoCloseable {
                 run.incidents().stream().map(Incident::summary).reduce((earlier, later) -> later);
         CheckReport report = new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results, outage);
         incidents = run.incidents();
+        exemptGroups = run.exemptGroups();
         latest = Optional.of(report);
         return report;
     }

@@ -43,6 +43,7 @@ public final class OutageChecks {
         boolean heard = outage.evidence() == Evidence.HEARD;
         return switch (outage.kind()) {
             case UNCONFIRMED -> null;
+            case DEMOTED -> CheckName.GROUP_WITHOUT_MASTER;
             case REJECTED -> CheckName.BROKER_REJECTED;
             case BORROWED -> CheckName.BROKER_BORROWED;
             case LATE -> heard ? CheckName.BROKER_CUT_OFF : CheckName.BROKER_LATE;
@@ -54,10 +55,11 @@ public final class OutageChecks {
     /** Returns the outages that a check reports, without the silenced ones. */
     static List<Outage> reported(GroupStates states, NamesrvConfig config) {
         List<Outage> reported = new ArrayList<>();
-        for (CheckName check : NAMES) {
+        for (CheckName check : EnumSet.range(CheckName.BROKER_REJECTED, CheckName.GROUP_WITHOUT_MASTER)) {
             var silences = new SilencedFindings(check, config.get(ConfigKeys.CHECKS_SILENCED));
             states.outages().stream()
-                    .filter(outage -> checkOf(outage) == check && !silences.apply(outage.name()))
+                    .filter(outage -> checkOf(outage) == check
+                            && !silences.apply(outage.kind() == Kind.DEMOTED ? outage.group() : outage.name()))
                     .forEach(reported::add);
         }
         return reported;
@@ -124,6 +126,7 @@ public final class OutageChecks {
             case BORROWED ->
                 Phrase.of(
                         "{} does not register at this name server, and is borrowed from {}.", broker, outage.detail());
+            case DEMOTED -> Phrase.of("{} has become a slave, and no member has taken over.", broker);
             case UNCONFIRMED, LATE -> Phrase.of("The heartbeat of {} is late.", broker);
             case SILENT, WRITE_STOPPED -> Phrase.of("{} does not respond.", broker);
             case EVICTED, DISCONNECTED, SHUT_DOWN, REPLACED ->
@@ -185,6 +188,8 @@ public final class OutageChecks {
     static Advice repairOf(Outage outage) {
         if (outage.kind() == Kind.REJECTED) {
             return Advice.ACCEPT_REGISTRATION;
+        } else if (outage.kind() == Kind.DEMOTED) {
+            return Advice.RESTORE_ELECTION;
         } else if (outage.lockout() != null) {
             return Advice.ADMIT_FIRST;
         } else if (outage.evidence() == Evidence.HEARD) {

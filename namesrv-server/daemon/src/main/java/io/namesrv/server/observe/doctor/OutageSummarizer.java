@@ -5,7 +5,7 @@ import io.namesrv.server.observe.doctor.finding.Incident;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * Decides from plain values which failures of brokers are an outage. Not thread-safe.
  *
  * <p>Brokers that fail together form one {@linkplain BrokerFailure#incidents incident}. An incident is an outage if it
- * leaves a group without a working master, or affects several groups. A clean shutdown counts only if it makes a topic
+ * leaves a group without a working master, or affects several groups. Planned work counts only if it makes a topic
  * unavailable.
  */
 final class OutageSummarizer {
@@ -40,12 +40,9 @@ final class OutageSummarizer {
      */
     List<Incident> summarize(
             BrokerFailures all, Topics topics, UnresponsiveMasters masters, boolean isolated, Instant now) {
-        Map<Set<String>, BrokerFailure> harmful = harmfulShutdowns(all.items(), topics);
-        Set<String> harmedGroups =
-                harmful.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet());
-        Set<BrokerFailure> blamed = Set.copyOf(harmful.values());
+        Set<BrokerFailure> blamed = lastMastersOfTopics(all.items(), topics);
         List<BrokerFailure> failures = all.items().stream()
-                .filter(failure -> !failure.isShutdown() || harmedGroups.contains(failure.group()))
+                .filter(failure -> !failure.isPlanned() || !blamed.isEmpty())
                 .toList();
         List<List<BrokerFailure>> outages = BrokerFailure.incidents(failures).stream()
                 .filter(incident -> isOutage(incident, blamed))
@@ -61,38 +58,42 @@ final class OutageSummarizer {
             described.add(new Incident(
                     description.summary(numbers.get(i), isolated),
                     description.headline(false),
-                    !isOutage(lasting, blamed)));
+                    !isOutage(lasting, blamed),
+                    incident.stream()
+                            .filter(BrokerFailure::isMissingMaster)
+                            .map(BrokerFailure::group)
+                            .collect(Collectors.toSet())));
         }
         return described;
     }
 
     /** The alert ignores young failures, and brokers that only this server misses. */
-    private static boolean notifies(List<BrokerFailure> incident, Set<BrokerFailure> blamedShutdowns) {
+    private static boolean notifies(List<BrokerFailure> incident, Set<BrokerFailure> blamed) {
         List<BrokerFailure> relevant = incident.stream()
                 .filter(failure -> failure.hasLasted() && failure.condition() != Condition.CUT_OFF)
                 .toList();
-        return isOutage(relevant, blamedShutdowns);
+        return isOutage(relevant, blamed);
     }
 
-    private static boolean isOutage(List<BrokerFailure> incident, Set<BrokerFailure> blamedShutdowns) {
+    private static boolean isOutage(List<BrokerFailure> incident, Set<BrokerFailure> blamed) {
         List<BrokerFailure> harmful = incident.stream()
-                .filter(failure -> !failure.isShutdown() || blamedShutdowns.contains(failure))
+                .filter(failure -> !failure.isPlanned() || blamed.contains(failure))
                 .toList();
         return harmful.stream().anyMatch(BrokerFailure::isMissingMaster) || BrokerFailure.hasSeveralGroups(harmful);
     }
 
-    /** Returns the shutdowns that have removed the last master of a topic, by the groups of that topic. */
-    private static Map<Set<String>, BrokerFailure> harmfulShutdowns(List<BrokerFailure> all, Topics topics) {
+    /** Returns the planned losses that have removed the last master of a topic. */
+    private static Set<BrokerFailure> lastMastersOfTopics(List<BrokerFailure> all, Topics topics) {
         Map<String, List<BrokerFailure>> masters = all.stream()
                 .filter(BrokerFailure::isMissingMaster)
                 .collect(Collectors.groupingBy(BrokerFailure::group));
-        Map<Set<String>, BrokerFailure> harmful = new HashMap<>();
+        Set<BrokerFailure> harmful = new HashSet<>();
         for (Set<String> groups : topics.causes()) {
             groups.stream()
                     .flatMap(group -> masters.getOrDefault(group, List.of()).stream())
                     .max(Comparator.comparing(BrokerFailure::since))
-                    .filter(BrokerFailure::isShutdown)
-                    .ifPresent(last -> harmful.put(groups, last));
+                    .filter(BrokerFailure::isPlanned)
+                    .ifPresent(harmful::add);
         }
         return harmful;
     }

@@ -14,8 +14,10 @@ import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupQueues;
+import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.route.change.PlannedWork;
 import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
@@ -58,8 +60,16 @@ public final class StandingChecks {
             Map<String, GroupQueues> queues,
             OutageSummarizer.Topics unavailable) {}
 
-    /** The results of one run, with the checks in the order of {@link CheckName}. */
-    record Results(Map<CheckName, CheckResult> checks, List<Incident> incidents, Set<String> failedTogether) {}
+    /**
+     * The results of one run, with the checks in the order of {@link CheckName}.
+     *
+     * @param exemptGroups see {@link BrokerChecks#exemptFromAlert}
+     */
+    record Results(
+            Map<CheckName, CheckResult> checks,
+            List<Incident> incidents,
+            Set<String> failedTogether,
+            Set<String> exemptGroups) {}
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
@@ -85,6 +95,7 @@ public final class StandingChecks {
         add(CheckName.LOCKED_OUT, LockoutCheck::inspect);
         add(CheckName.TOPICS_SKIPPED, BrokerChecks::skippedTopics);
         add(CheckName.GROUP_WITHOUT_MASTER, BrokerChecks::withoutMaster);
+        add(CheckName.MASTER_CRASHING, BrokerChecks::crashing);
         add(CheckName.MEMBER_WITHOUT_ROLE, new BrokerChecks()::withoutRole);
         add(CheckName.BROKER_NOT_PROBED, BrokerChecks::notProbed);
         add(CheckName.BROKER_IDENTITY_CONTESTED, BrokerChecks::contested);
@@ -110,7 +121,9 @@ public final class StandingChecks {
 
     Results run(NamesrvConfig config, Instant now) {
         CommandSuggester suggester = sources.servers().suggester();
+        Map<String, List<RemovedQueues>> replaced = TopicChecks.neededOfReplacedGroups(sources, now);
         List<Object> input = List.of(
+                replaced,
                 sources.routes().publishedVersion(),
                 sources.removals().version(),
                 sources.kvConfig().all(),
@@ -118,6 +131,7 @@ public final class StandingChecks {
                 config,
                 suggester);
         GroupStates states = outageFinder.states();
+        recordFailedMasters(states);
         List<Outage> reported = OutageChecks.reported(states, config);
         BrokerFailures failures = BrokerFailures.locate(reported, states, sources, firstOutages, now);
         Set<String> together = failures.failedTogether();
@@ -132,7 +146,14 @@ public final class StandingChecks {
                 || (!current.input().equals(input) && !isTooEarly(current.at(), now, states))) {
             ClusterLayout layout = layoutOf(states);
             Inspection inspection = new Inspection(
-                    sources, layout, ClusterBalance.allOf(layout), lostQueues(), together, config, suggester, now);
+                    sources,
+                    layout,
+                    ClusterBalance.allOf(layout),
+                    lostQueues(replaced),
+                    together,
+                    config,
+                    suggester,
+                    now);
             Map<CheckName, CheckResult> ofTopics = runAll(topicChecks, inspection);
             current = new TopicResults(
                     input, outages, now, ofTopics, layout.states().queues(), unavailableTopics(ofTopics, inspection));
@@ -143,10 +164,18 @@ public final class StandingChecks {
         Map<CheckName, CheckResult> results = runAll(otherChecks, ofGroups);
         results.putAll(current.results());
         UnresponsiveMasters masters = UnresponsiveMasters.of(reported, groups.states(), suggester);
-        return new Results(
-                results,
-                summarizer.summarize(failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states), now),
-                together);
+        List<Incident> incidents =
+                summarizer.summarize(failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states), now);
+        return new Results(results, incidents, together, BrokerChecks.exemptFromAlert(ofGroups, incidents));
+    }
+
+    /** Keeps a later drain from turning a reported failure into planned work. */
+    private void recordFailedMasters(GroupStates states) {
+        PlannedWork plannedWork = sources.removals().plannedWork();
+        plannedWork.forgetFailures(group -> states.outageOf(group).isEmpty() || states.of(group) == GroupState.CUT_OFF);
+        states.outages().stream()
+                .filter(outage -> outage.isUnresponsive() && !outage.outOfService() && states.isMissingMaster(outage))
+                .forEach(outage -> plannedWork.masterFailed(outage.group()));
     }
 
     private OutageSummarizer.Topics unavailableTopics(Map<CheckName, CheckResult> results, Inspection inspection) {
@@ -158,7 +187,7 @@ public final class StandingChecks {
                 check.silenced() > 0
                         || !removals.topics()
                                 .knowsAllTopicsOf(removals.brokers().groups()),
-                TopicChecks.causesAfterShutdown(inspection));
+                TopicChecks.causesInPlannedWork(inspection));
     }
 
     /** The suggestion of a drain must not rest on an outdated layout. */
@@ -168,7 +197,7 @@ public final class StandingChecks {
                 && Duration.between(previous, now).abs().compareTo(LARGE_INTERVAL) < 0;
     }
 
-    private Map<String, List<RemovedQueues>> lostQueues() {
+    private Map<String, List<RemovedQueues>> lostQueues(Map<String, List<RemovedQueues>> replaced) {
         Map<String, List<RemovedQueues>> lost = new HashMap<>();
         RemovalHistory removals = sources.removals();
         removals.topics().forEachOfGroups(removals.brokers().groups(), (topic, row) -> {
@@ -176,6 +205,7 @@ public final class StandingChecks {
                 lost.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(row);
             }
         });
+        replaced.forEach(lost::putIfAbsent);
         return lost;
     }
 

@@ -55,7 +55,9 @@ final class TopicChecks {
         ClusterSources sources = inspection.sources();
         Map<String, MissingTopic> missing = missingTopics(sources, inspection.now());
         // The check of unavailable topics reports the topics of lost groups.
-        missing.keySet().removeIf(topic -> !sources.removals().lostQueues(topic).isEmpty());
+        missing.keySet()
+                .removeIf(topic -> !sources.removals().lostQueues(topic).isEmpty()
+                        || !sources.removals().replacedQueues(topic).isEmpty());
         similar.keySet().retainAll(missing.keySet());
         if (missing.isEmpty()) {
             return;
@@ -88,6 +90,16 @@ final class TopicChecks {
         return finding.about(topic, finding.phrase(), queried.clients()).startedBy(since);
     }
 
+    /** Returns the queues of replaced groups that clients still need. The other topics were probably given up with them. */
+    static Map<String, List<RemovedQueues>> neededOfReplacedGroups(ClusterSources sources, Instant now) {
+        Map<String, List<RemovedQueues>> needed = new HashMap<>();
+        missingTopics(sources, now)
+                .keySet()
+                .forEach(topic -> needed.put(topic, sources.removals().replacedQueues(topic)));
+        needed.values().removeIf(List::isEmpty);
+        return needed;
+    }
+
     private static Map<String, MissingTopic> missingTopics(ClusterSources sources, Instant now) {
         Map<String, MissingTopic> all = new LinkedHashMap<>();
         sources.usage().missingTopics().forEach(local -> all.put(local.topic(), local));
@@ -117,9 +129,10 @@ final class TopicChecks {
         addStale(inspection, diagnosis, findings);
     }
 
-    /** Returns the sets of groups that make a topic unavailable. Reads the topics only if a broker was shut down. */
-    static Set<Set<String>> causesAfterShutdown(Inspection inspection) {
-        if (inspection.states().outages().stream().noneMatch(outage -> outage.kind() == Outage.Kind.SHUT_DOWN)) {
+    /** Returns the sets of groups that make a topic unavailable. Reads the topics only during planned work. */
+    static Set<Set<String>> causesInPlannedWork(Inspection inspection) {
+        if (inspection.states().outages().stream()
+                .noneMatch(outage -> outage.kind() == Outage.Kind.SHUT_DOWN || outage.outOfService())) {
             return Set.of();
         }
         Findings findings =

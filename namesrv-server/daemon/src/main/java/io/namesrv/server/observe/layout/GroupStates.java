@@ -112,10 +112,10 @@ public final class GroupStates {
                 .map(data -> data.brokerAddrs().get(MasterAddress.ID));
     }
 
-    /** Returns the outage of one member. */
+    /** Returns the outage of one member. A demoted master works as a member. */
     public Optional<Outage> outageOf(String group, String address) {
         return outagesByGroup.getOrDefault(group, List.of()).stream()
-                .filter(outage -> outage.address().equals(address))
+                .filter(outage -> outage.address().equals(address) && outage.kind() != Kind.DEMOTED)
                 .findFirst();
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     broker, the peers at which it is registered.
  * @param detail the peer of a borrowed broker, or the cause of a rejection
  * @param lockout a rejection of connections that can belong to the broker; null if there is none
+ * @param outOfService whether the group was drained, read-only or unused before the outage began
  */
 public record Outage(
         String group,
@@ -24,7 +25,8 @@ public record Outage(
         Evidence evidence,
         List<String> witnesses,
         String detail,
-        @Nullable Lockout lockout) {
+        @Nullable Lockout lockout,
+        boolean outOfService) {
 
     /** What this name server has observed. */
     public enum Kind {
@@ -36,10 +38,12 @@ public record Outage(
         WRITE_STOPPED,
         BORROWED,
         REJECTED,
+        /** The master runs as a slave, and no member has succeeded it. */
+        DEMOTED,
         EVICTED,
         DISCONNECTED,
         SHUT_DOWN,
-        /** Another member of the group has taken the ID of the broker. */
+        /** Another broker has taken the ID or the address of the broker. */
         REPLACED;
 
         /** Returns whether the broker is no longer in the tables. */

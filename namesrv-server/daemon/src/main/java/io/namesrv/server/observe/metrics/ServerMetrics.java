@@ -137,7 +137,7 @@ public final class ServerMetrics {
         metrics.gauge(
                 "problem_since_seconds",
                 "Start of a current problem since 1970, for the oldest problems of each check",
-                List.of("check", "severity", "object", "cause", "meaning", "advice", "command"),
+                List.of("check", "severity", "object", "cause", "meaning", "advice", "command", "exempt"),
                 () -> inspector.latestProblems(PROBLEMS_PER_CHECK).stream()
                         .collect(Collectors.toMap(
                                 problem -> List.of(
@@ -147,7 +147,8 @@ public final class ServerMetrics {
                                         withNames ? problem.cause().text() : "",
                                         problem.meaning(),
                                         problem.advice(),
-                                        withNames ? joinCommands(problem.commands()) : ""),
+                                        withNames ? joinCommands(problem.commands()) : "",
+                                        inspector.isExempt(problem) ? "true" : ""),
                                 problem -> (double) problem.since().getEpochSecond(),
                                 Math::min)));
         metrics.gauge(

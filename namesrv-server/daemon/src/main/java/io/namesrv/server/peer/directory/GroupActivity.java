@@ -20,6 +20,9 @@ import java.util.OptionalLong;
  *     evicted. Unknown times are omitted.
  * @param probedMillis the time since the master last responded to a probe; empty unless the server probes the master
  * @param unresponsive the addresses of the members that do not respond
+ * @param shutDownMillis the time since each lost member shut down
+ * @param outOfServiceMillis the time since the last contact of each member that was lost while its group was out of service
+ * @param failedMasters the addresses of the masters that were lost unexpectedly
  */
 public record GroupActivity(
         long queueChanges,
@@ -28,12 +31,15 @@ public record GroupActivity(
         Map<String, Long> silentMillis,
         Map<String, Long> removedMillis,
         Map<String, Long> probedMillis,
-        List<String> unresponsive) {
+        List<String> unresponsive,
+        Map<String, Long> shutDownMillis,
+        Map<String, Long> outOfServiceMillis,
+        List<String> failedMasters) {
 
     private static final int DEPTH_MAX = 8;
 
-    static final GroupActivity UNKNOWN =
-            new GroupActivity(0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of());
+    static final GroupActivity UNKNOWN = new GroupActivity(
+            0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Map.of(), List.of());
 
     /**
      * Decodes a peer's response into a map from group name to activity. Returns an empty map if the peer is too old to
@@ -58,6 +64,9 @@ public record GroupActivity(
         Map<String, Long> removedMillis = Map.of();
         Map<String, Long> probedMillis = Map.of();
         List<String> unresponsive = List.of();
+        Map<String, Long> shutDownMillis = Map.of();
+        Map<String, Long> outOfServiceMillis = Map.of();
+        List<String> failedMasters = List.of();
         json.beginObject();
         while (json.nextNonNullMember()) {
             switch (json.name()) {
@@ -68,6 +77,9 @@ public record GroupActivity(
                 case "removedMillis" -> removedMillis = readAges(json);
                 case "probedMillis" -> probedMillis = readAges(json);
                 case "unresponsive" -> unresponsive = readAddresses(json);
+                case "shutDownMillis" -> shutDownMillis = readAges(json);
+                case "outOfServiceMillis" -> outOfServiceMillis = readAges(json);
+                case "failedMasters" -> failedMasters = readAddresses(json);
                 default -> json.skip();
             }
         }
@@ -81,7 +93,10 @@ public record GroupActivity(
                 silentMillis,
                 removedMillis,
                 probedMillis,
-                unresponsive));
+                unresponsive,
+                shutDownMillis,
+                outOfServiceMillis,
+                failedMasters));
     }
 
     private static Map<String, Long> readAges(JsonReader json) {

@@ -4,6 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
@@ -27,6 +28,9 @@ import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.request.operation.TopicProcessor;
+import io.namesrv.server.route.change.LostBrokers;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.kv.KeyTimesFile;
 import io.namesrv.server.route.liveness.SilenceMonitor;
 import io.namesrv.server.route.snapshot.SnapshotPart;
@@ -55,6 +59,7 @@ public final class PeerQueryProcessor {
 
     private final RouteInfoManager routes;
     private final DrainHistory drains;
+    private final LostBrokers lostBrokers;
     private final KeyTimesFile keyTimes;
     private final Supplier<SilenceMonitor.Observations> silence;
     private final DynamicConfig config;
@@ -63,12 +68,14 @@ public final class PeerQueryProcessor {
     public PeerQueryProcessor(
             RouteInfoManager routes,
             DrainHistory drains,
+            LostBrokers lostBrokers,
             KeyTimesFile keyTimes,
             Supplier<SilenceMonitor.Observations> silence,
             DynamicConfig config,
             ServerClocks clocks) {
         this.routes = routes;
         this.drains = drains;
+        this.lostBrokers = lostBrokers;
         this.keyTimes = keyTimes;
         this.silence = silence;
         this.config = config;
@@ -102,7 +109,22 @@ public final class PeerQueryProcessor {
                 group.unresponsive().add(broker.brokerAddr());
             }
         }
+        lostBrokers
+                .listWithUncertain()
+                .forEach(lost -> addLoss(lost, groups.computeIfAbsent(lost.name(), this::withoutMembers)));
         return RemotingCommand.success(RecordJson.encode(groups));
+    }
+
+    private void addLoss(LostBroker lost, GroupActivity group) {
+        long ageMillis = clocks.wall().millis() - lost.lastSeen().toEpochMilli();
+        if (lost.outOfService()) {
+            group.outOfServiceMillis().put(lost.address(), ageMillis);
+        }
+        if (lost.reason() == RemovalReason.UNREGISTERED) {
+            group.shutDownMillis().put(lost.address(), ageMillis);
+        } else if (lost.id() == MasterAddress.ID && !lost.outOfService()) {
+            group.failedMasters().add(lost.address());
+        }
     }
 
     private GroupActivity withoutMembers(String group) {
@@ -115,6 +137,9 @@ public final class PeerQueryProcessor {
                 drainAgeMillis,
                 drain.kind().name(),
                 new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>(),
+                new ArrayList<>(),
                 new HashMap<>(),
                 new HashMap<>(),
                 new ArrayList<>());

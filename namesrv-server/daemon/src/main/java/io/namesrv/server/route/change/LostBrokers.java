@@ -11,20 +11,27 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the brokers that were removed from the route tables, with the reason and the time. Thread-safe and bounded.
  *
  * <p>A removed broker is lost until it has returned: until its address registers in the group with any ID, or a new
- * address replaces it. A member that only takes over its ID does not replace it.
+ * address replaces it. A member that only takes over its ID does not replace it. A group that was not known before
+ * replaces the brokers at its address, because a recreated container can have a new name. A known group does not, because
+ * pods swap their addresses.
+ *
+ * <p>A master that registers as a slave is lost too, until its group has a master again.
  */
 public final class LostBrokers {
     private static final Set<EventType> EVENT_TYPES = Set.of(
@@ -54,6 +61,7 @@ public final class LostBrokers {
      * @param zone empty if it had none
      * @param at the time of the removal
      * @param lastSeen the last heartbeat if the broker was evicted, and otherwise the time of the removal
+     * @param outOfService see {@link PlannedWork}
      */
     public record LostBroker(
             String cluster,
@@ -63,7 +71,13 @@ public final class LostBrokers {
             String zone,
             RemovalReason reason,
             Instant at,
-            Instant lastSeen) {}
+            Instant lastSeen,
+            boolean outOfService) {
+
+        private LostBroker because(RemovalReason cause, Instant time) {
+            return new LostBroker(cluster, name, id, address, zone, cause, time, lastSeen, outOfService);
+        }
+    }
 
     private record MemberKey(String group, String address) {}
 
@@ -75,14 +89,26 @@ public final class LostBrokers {
         boolean idTaken;
         boolean dismissed;
 
+        /** Whether a new group has taken the address. */
+        boolean replaced;
+
         Loss(LostBroker broker, Event event) {
             this.broker = broker;
             this.event = event;
+        }
+
+        boolean isMissingMaster() {
+            return broker.id() == MasterAddress.ID && !idTaken;
+        }
+
+        boolean isDemotion() {
+            return broker.reason() == RemovalReason.DEMOTED;
         }
     }
 
     private final RouteInfoManager routes;
     private final EventLog eventLog;
+    private final MasterCrashes crashes;
     private final Clock clock;
 
     /** The oldest first. A dismissed broker stays, so that its return does not count as the replacement of another. */
@@ -90,6 +116,9 @@ public final class LostBrokers {
 
     /** The members according to the events. Unlike the tables, this set knows the members before a restart. */
     private final Set<MemberKey> members = new HashSet<>();
+
+    /** When the first member of each new group has registered, by its address. An entry ends with that member. */
+    private final Map<String, Instant> newGroups = new HashMap<>();
 
     /** The names, as {@code GROUP/ID}, that a registration is taking over from a member that was not lost. */
     private final Set<String> takenOver = new HashSet<>();
@@ -102,9 +131,10 @@ public final class LostBrokers {
      * Follows brokers through the events of their route changes, so that restored events have the same effect as new
      * ones.
      */
-    LostBrokers(RouteInfoManager routes, EventLog eventLog, Clock clock) {
+    LostBrokers(RouteInfoManager routes, EventLog eventLog, MasterCrashes crashes, Clock clock) {
         this.routes = routes;
         this.eventLog = eventLog;
+        this.crashes = crashes;
         this.clock = clock;
 
         EVENT_TYPES.forEach(type -> eventLog.addListener(type, this::update));
@@ -133,7 +163,7 @@ public final class LostBrokers {
             case BROKER_REGISTERED, BROKER_CHANGED, BROKER_RECOVERED, BROKER_BORROWED -> {
                 if (restored || isRegistered(member)) {
                     removeExpired(event.at());
-                    registered(member, details.id());
+                    registered(member, details.id(), event);
                 }
             }
             case BROKER_UNREGISTERED, BROKER_CONNECTION_CLOSED, BROKER_EVICTED -> {
@@ -162,17 +192,26 @@ public final class LostBrokers {
         losses.values().removeIf(loss -> !loss.broker.at().isAfter(oldest));
     }
 
-    private void registered(MemberKey member, long id) {
-        boolean hasReturned = losses.remove(member) != null;
+    private void registered(MemberKey member, long id, Event event) {
+        Loss previous = losses.remove(member);
         boolean isSuccessor = takenOver.remove(member.group() + "/" + id);
-        boolean isNew = members.add(member) && !hasReturned && !isSuccessor;
+        boolean isNew = members.add(member) && previous == null && !isSuccessor;
+        if (id == MasterAddress.ID) {
+            losses.values()
+                    .removeIf(loss -> loss.isDemotion() && loss.broker.name().equals(member.group()));
+        } else {
+            demotionOf(member, previous, event).ifPresent(loss -> losses.put(member, loss));
+        }
         List<Loss> ofGroup = losses.values().stream()
                 .filter(loss -> loss.broker.name().equals(member.group()))
                 .toList();
         List<Loss> withId =
                 ofGroup.stream().filter(loss -> loss.broker.id() == id).toList();
         withId.forEach(loss -> loss.idTaken = true);
-        if (isNew) {
+        if (isNew && ofGroup.isEmpty() && isOnlyMember(member)) {
+            newGroups.put(member.address(), event.at());
+            losses.forEach((lost, loss) -> loss.replaced |= lost.address().equals(member.address()));
+        } else if (isNew) {
             // After an election, a replaced member can have any ID. A new slave does not replace a missing master.
             Stream<Loss> others = ofGroup.stream().filter(loss -> loss.idTaken || loss.broker.id() != MasterAddress.ID);
             (withId.isEmpty() ? others : withId.stream())
@@ -181,26 +220,63 @@ public final class LostBrokers {
         }
     }
 
+    private boolean isOnlyMember(MemberKey member) {
+        return members.stream()
+                        .filter(other -> other.group().equals(member.group()))
+                        .count()
+                == 1;
+    }
+
+    /** Returns the loss that remains if the master of a group registers as a slave. */
+    private static Optional<Loss> demotionOf(MemberKey member, @Nullable Loss previous, Event event) {
+        if (previous != null && previous.isMissingMaster()) {
+            Loss loss = new Loss(previous.broker.because(RemovalReason.DEMOTED, previous.broker.at()), event);
+            loss.restored = previous.restored;
+            // The return of a master that has shut down is no accident.
+            loss.dismissed = previous.dismissed || previous.broker.reason() == RemovalReason.UNREGISTERED;
+            return Optional.of(loss);
+        }
+        return RemovalReason.of(event.details()).map(reason -> {
+            Loss loss = new Loss(describe(member, MasterAddress.ID, reason, event), event);
+            // The first registration after a start can report a failover whose new master has yet to register.
+            loss.restored = event.details().kind() == EventType.BROKER_REGISTERED;
+            return loss;
+        });
+    }
+
+    private static LostBroker describe(MemberKey member, long id, RemovalReason reason, Event event) {
+        EventDetails details = event.details();
+        return new LostBroker(
+                Objects.requireNonNullElse(details.cluster(), ""),
+                member.group(),
+                id,
+                member.address(),
+                Objects.requireNonNullElse(details.zone(), ""),
+                reason,
+                event.at(),
+                Objects.requireNonNullElse(details.lastSeen(), event.at()),
+                details.outOfService());
+    }
+
     private void removed(MemberKey member, long id, Event event) {
         members.remove(member);
-        String cluster = Objects.requireNonNullElse(event.details().cluster(), "");
-        String zone = Objects.requireNonNullElse(event.details().zone(), "");
-        if (RemovalReason.of(event.details()).isEmpty()) {
+        Instant newGroupAt = newGroups.remove(member.address());
+        RemovalReason reason = RemovalReason.of(event.details()).orElse(null);
+        if (reason == null) {
             takenOver.add(member.group() + "/" + id);
+            return;
         }
-        RemovalReason.of(event.details()).ifPresent(reason -> {
-            LostBroker broker = new LostBroker(
-                    cluster,
-                    member.group(),
-                    id,
-                    member.address(),
-                    zone,
-                    reason,
-                    event.at(),
-                    Objects.requireNonNullElse(event.details().lastSeen(), event.at()));
-            losses.remove(member);
-            losses.put(member, new Loss(broker, event));
-        });
+        Loss previous = losses.remove(member);
+        LostBroker broker = previous != null && previous.isDemotion()
+                ? previous.broker.because(reason, event.at())
+                : describe(member, id, reason, event);
+        Loss loss = new Loss(broker, event);
+        // A new group can take the address of a dead broker before that broker is evicted.
+        loss.replaced = newGroupAt != null
+                && newGroupAt.isAfter(broker.lastSeen())
+                && members.stream().anyMatch(other -> other.address().equals(member.address()));
+        losses.put(member, loss);
+        crashes.record(broker);
         if (losses.size() > LOSSES_MAX) {
             losses.remove(losses.keySet().iterator().next());
         }
@@ -208,7 +284,7 @@ public final class LostBrokers {
 
     /** Returns the lost brokers, the latest first. */
     private synchronized List<Loss> current() {
-        return recent().filter(this::isCertain)
+        return recent().filter(loss -> !loss.replaced && isCertain(loss))
                 .sorted(Comparator.comparingLong(loss -> -loss.event.seq()))
                 .toList();
     }
@@ -248,9 +324,25 @@ public final class LostBrokers {
         return current().stream().map(loss -> loss.broker).toList();
     }
 
+    /** Like {@link #list}, but includes the brokers that still have time to register, and is not sorted. */
+    public synchronized List<LostBroker> listWithUncertain() {
+        return recent().filter(loss -> !loss.replaced).map(loss -> loss.broker).toList();
+    }
+
+    /** Returns the lost master of a group, unless another member has become the master. */
+    synchronized Optional<LostBroker> missingMasterOf(String group) {
+        return recent().filter(
+                        loss -> loss.isMissingMaster() && loss.broker.name().equals(group))
+                .map(loss -> loss.broker)
+                .findFirst();
+    }
+
     /** Returns the removal events of {@link #list}. */
     public List<Event> events() {
-        return current().stream().map(loss -> loss.event).toList();
+        return current().stream()
+                .filter(loss -> !loss.isDemotion())
+                .map(loss -> loss.event)
+                .toList();
     }
 
     /** Returns the groups that have lost brokers and no topics. A slave that returns alone registers no topics. */
@@ -259,6 +351,11 @@ public final class LostBrokers {
                 .map(LostBroker::name)
                 .filter(group -> routes.topicCount(group) == 0)
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a new group has taken the address of a group's lost broker. */
+    synchronized boolean isReplaced(String group) {
+        return recent().anyMatch(loss -> loss.replaced && loss.broker.name().equals(group));
     }
 
     /**

@@ -15,6 +15,8 @@ import java.util.Set;
 public final class RemovalHistory {
     private final LostBrokers brokers;
     private final RemovedTopics topics;
+    private final PlannedWork plannedWork;
+    private final MasterCrashes crashes = new MasterCrashes();
 
     /**
      * Creates an empty history.
@@ -22,7 +24,8 @@ public final class RemovalHistory {
      * @param topicsMax the number of topics of removed groups above which older removals are forgotten
      */
     public RemovalHistory(RouteInfoManager routes, EventLog eventLog, Clock clock, long topicsMax) {
-        this.brokers = new LostBrokers(routes, eventLog, clock);
+        this.brokers = new LostBrokers(routes, eventLog, crashes, clock);
+        this.plannedWork = new PlannedWork(routes, brokers, eventLog);
         this.topics = new RemovedTopics(routes, clock, topicsMax);
     }
 
@@ -34,10 +37,19 @@ public final class RemovalHistory {
         return topics;
     }
 
+    public PlannedWork plannedWork() {
+        return plannedWork;
+    }
+
+    public MasterCrashes crashes() {
+        return crashes;
+    }
+
     /** Continues the history of earlier runs from their events, oldest first. Call it before the server starts. */
     public void restore(List<Event> events) {
         brokers.restore(events);
         topics.restore(events);
+        events.forEach(event -> plannedWork.restore(event.details()));
     }
 
     /** Returns a number that increases whenever a result of this history changes, also by the passing of time. */
@@ -51,6 +63,14 @@ public final class RemovalHistory {
         return topics.find(topic).stream()
                 .filter(row -> row.reason().isLossOfGroup()
                         && groups.contains(row.queues().brokerName()))
+                .toList();
+    }
+
+    /** Returns the queues that a topic had on groups whose address a new group has taken. */
+    public List<RemovedQueues> replacedQueues(String topic) {
+        return topics.find(topic).stream()
+                .filter(row -> row.reason().isLossOfGroup()
+                        && brokers.isReplaced(row.queues().brokerName()))
                 .toList();
     }
 }

@@ -13,8 +13,10 @@ public enum RemovalReason implements Labeled {
     UNREGISTERED,
     /** An operator deleted the topic. */
     DELETED,
-    /** The group registers without the topic, or another member of the group took the ID of the broker. */
-    NO_LONGER_REGISTERED;
+    /** The group registers without the topic, or another broker took the ID or the address of the broker. */
+    NO_LONGER_REGISTERED,
+    /** The master has registered as a slave. */
+    DEMOTED;
 
     static Optional<RemovalReason> of(EventDetails event) {
         return Stream.of(values())

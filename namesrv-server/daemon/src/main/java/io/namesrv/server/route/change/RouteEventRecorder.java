@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Records events for changes of the route tables: one event for each broker that was added, changed or removed, and one
@@ -53,11 +54,14 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
     private final EventLog eventLog;
     private final RouteInfoManager routes;
+    private final PlannedWork plannedWork;
     private final MonotonicClock clock;
 
-    public RouteEventRecorder(EventLog eventLog, RouteInfoManager routes, MonotonicClock clock) {
+    public RouteEventRecorder(
+            EventLog eventLog, RouteInfoManager routes, PlannedWork plannedWork, MonotonicClock clock) {
         this.eventLog = eventLog;
         this.routes = routes;
+        this.plannedWork = plannedWork;
         this.clock = clock;
     }
 
@@ -151,20 +155,34 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 return;
             }
             EventDetails event = describeMemberEdit(edit, change.cause());
-            if (edit.after().isEmpty() && (change.cause() != Cause.REGISTER || isIdTakenByMember(broker))) {
+            if (edit.after().isEmpty() && (change.cause() != Cause.REGISTER || !hasSuccessor(broker))) {
                 event = event.because(RemovalReason.ofBroker(change.cause()).label());
+            } else if (!broker.broker().isMaster()
+                    && edit.before().filter(live -> live.broker().isMaster()).isPresent()) {
+                event = event.because(RemovalReason.DEMOTED.label());
             }
+            boolean outOfService = event.reason() != null
+                    && (plannedWork.isOutOfService(broker.brokerName()) || endsDrainOf(broker.brokerName()));
             Instant lastSeen = event.kind() == EventType.BROKER_EVICTED
                     ? eventLog.now().minusMillis(broker.silentMillis(clock.millis()))
                     : null;
-            eventLog.record(event.broker(broker, lastSeen).by(origin.peerOf(edit)));
+            eventLog.record(event.broker(broker, lastSeen, outOfService).by(origin.peerOf(edit)));
         }
 
-        /** Returns whether the change is a role switch. Other registrations replace a broker by its successor. */
-        private boolean isIdTakenByMember(BrokerLiveInfo removed) {
+        /** The registration with which a master reports its demotion also ends a drain. */
+        private boolean endsDrainOf(String group) {
+            return change.cause() == Cause.REGISTER
+                    && change.edits().stream()
+                            .flatMap(edit -> edit instanceof QueueEdit queue ? queue.before().stream() : Stream.empty())
+                            .anyMatch(entry ->
+                                    entry.isDrained() && entry.brokerName().equals(group));
+        }
+
+        /** Returns whether a new member of the same group replaces a broker. */
+        private boolean hasSuccessor(BrokerLiveInfo removed) {
             return change.edits().stream()
                     .anyMatch(edit -> edit instanceof MemberEdit member
-                            && member.before().isPresent()
+                            && member.before().isEmpty()
                             && member.after()
                                     .filter(live -> live.brokerName().equals(removed.brokerName()))
                                     .isPresent());
@@ -271,7 +289,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     private static String removalText(RemovalReason reason) {
         return switch (reason) {
             case DELETED -> "deleted by an operator";
-            case NO_LONGER_REGISTERED -> "no longer registered by the broker";
+            case NO_LONGER_REGISTERED, DEMOTED -> "no longer registered by the broker";
             case EVICTED -> "removed with its broker, which was evicted";
             case CONNECTION_CLOSED -> "removed with its broker, whose connection closed";
             case UNREGISTERED -> "removed with its broker, which unregistered";

@@ -22,6 +22,7 @@ export const CHINESE_DETAILS = {
   'was {}': '此前为 {0}',
   'sends heartbeats again': '已恢复心跳',
   'does not respond': '无响应',
+  'the master had failed before the drain': 'Master 在摘流之前已发生故障',
   'responds again': '已恢复响应',
   'borrowed from peer {}': '从节点 {0} 借用',
   'no longer reported as lost': '不再报告为失联',

@@ -143,6 +143,14 @@ export const CHINESE_DIAGNOSES = {
   'Reloading {} has failed: {}.': '重新加载 {0} 失败：{1}。',
   'The health check {} has failed: {}.': '健康检查 {0} 未通过：{1}。',
   '{} This entry ends with the next restart.': '{0}该问题在下次重启后消失。',
+  'Sends to the group fail each time its master is lost.': 'Master 每次失联时，发往该组的消息都会失败。',
+  'Read the log of the broker, and check its memory limit and its liveness probe.':
+    '查看 Broker 的日志，并检查它的内存限制和存活探针。',
+  'Check the other members of the group, and its controller if it has one. DLedger needs a majority of its nodes.':
+    '检查该组的其他成员；如果使用了 Controller，也请检查 Controller。DLedger 需要多数节点在线。',
+  'The master of {} at {} was lost {} times within {} minutes.': '{0} 的 Master（{1}）在 {3} 分钟内失联了 {2} 次。',
+  '{} has become a slave': '{0} 已变为 Slave',
+  '{} has become a slave, and no member has taken over.': '{0} 已变为 Slave，且没有其他成员接替。',
   '{} has no master.': '{0} 没有 Master。',
   '{} is nearly reached: {} of {} are used.': '即将达到 {0}：已使用 {1}，上限为 {2}。',
   '{} and has not returned.': '{0}，至今未重新注册。',

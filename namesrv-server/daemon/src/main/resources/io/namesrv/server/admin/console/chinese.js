@@ -146,6 +146,7 @@ export const CHINESE = {
   'Topics without a readable queue': '没有可读队列的主题',
   'Topics that lose more than half of their queues': '损失半数以上队列的主题',
   'Order configurations that name a stopped broker': '引用了下线 Broker 的顺序消息配置',
+  'Masters that keep crashing': '反复崩溃的 Master',
   'Groups without a master': '没有 Master 的 Broker 组',
   'Topics only on slaves, which can reject reads': '仅存在于 Slave 上的主题（Slave 可能拒绝读取）',
   'Groups without a slave, where synchronous sends fail': '没有 Slave 的 Broker 组（同步复制的发送会失败）',

@@ -62,6 +62,7 @@ const CHECKS = {
   uneven_queues: [t`Uneven numbers of queues`, 'topics'],
   order_conf_broken: [t`Broken order configurations`, 'topics'],
   group_without_master: [t`Groups without a master`, 'brokers'],
+  master_crashing: [t`Masters that keep crashing`, 'brokers'],
   write_perm_withheld: [t`Groups that stay drained`, 'brokers'],
   peer_brokers_differ: [t`Brokers that differ between name servers`, 'compare'],
   peer_drains_differ: [t`Drains that differ between name servers`, 'compare'],

@@ -193,7 +193,7 @@ class OpenApiRecordsTest {
             case "int", "Integer" -> List.of("integer");
             case "long", "Long" -> List.of("int64");
             case "double", "Double" -> List.of("number");
-            case "boolean" -> List.of("boolean");
+            case "boolean", "Boolean" -> List.of("boolean");
             case "Optional" -> List.of("null");
             case "OptionalLong" -> List.of("int64", "null");
             case "List" -> List.of("array");

@@ -195,8 +195,9 @@ class MetricFamiliesDaemonTest {
                 .forEach(name -> names.add(PREFIX + "compare_" + name));
 
         assertThat(families(scrape()))
-                .contains(PREFIX
-                        + "problem_since_seconds gauge [advice, cause, check, command, meaning, object, severity]");
+                .contains(
+                        PREFIX
+                                + "problem_since_seconds gauge [advice, cause, check, command, exempt, meaning, object, severity]");
         assertThat(names).containsAll(AlertRules.seriesNames()).containsAll(GrafanaBoard.seriesNames());
         assertThat(GrafanaBoard.seriesNames())
                 .hasSizeGreaterThan(30)

@@ -418,23 +418,23 @@ class DiagnosesDaemonTest extends ProblemsFixture {
     }
 
     @Test
-    void evicted_master_is_dated_by_its_last_heartbeat_and_stays_missing_when_its_slave_fails() throws Exception {
-        TestDaemon.register(daemon.connect(), broker(1));
+    void evicted_master_is_dated_by_its_last_heartbeat_and_stays_an_outage_when_its_slave_fails() throws Exception {
+        TestDaemon.register(daemon.connect(), broker(1, "orders"));
         clock.advance(125_000);
         try (DaemonConnection slave = daemon.connect()) {
             TestDaemon.register(slave, broker(1).id(1).addr("10.2.0.1:10911"));
             daemon.internals().scanNow();
         }
 
-        await().untilAsserted(() -> assertThat(problems())
-                .anyMatch(line -> line.startsWith("broker_lost: b1/1"))
-                .contains("group_without_master: b1 has no master."));
+        await().untilAsserted(() -> assertThat(problems()).anyMatch(line -> line.startsWith("broker_lost: b1/1")));
+        assertThat(http.json("/api/v1/problems").getJSONObject("outage").toString())
+                .contains("The master of b1");
         JSONObject eviction = http.json("/api/v1/events?kind=broker_evicted")
                 .getJSONArray("items")
                 .getJSONObject(0);
         assertThat(eviction.getInstant("lastSeen"))
                 .isBefore(eviction.getInstant("at").minusSeconds(124));
-        assertThat(http.json("/api/v1/problems").getJSONArray("items").getJSONObject(0))
+        assertThat(http.json("/api/v1/problems").getJSONArray("items").getJSONObject(1))
                 .containsEntry("object", "b1/0")
                 .containsEntry("since", eviction.get("lastSeen"));
     }

@@ -66,6 +66,7 @@ class OutageSummarizerTest {
         }
     }
 
+    private final Set<String> outOfService = new HashSet<>();
     private final Set<String> young = new HashSet<>();
     private final OutageSummarizer summarizer = new OutageSummarizer();
     private Instant now = Instant.EPOCH;
@@ -172,6 +173,26 @@ class OutageSummarizerTest {
         assertThat(summarize(crash(ONE_SLAVE, 0))).isEmpty();
         assertThat(summarize(new Loss(ONE_MASTER, Kind.EVICTED, 0, Evidence.HEARD)))
                 .isEmpty();
+    }
+
+    @Test
+    void groups_out_of_service_are_an_outage_only_if_a_topic_becomes_unavailable() {
+        outOfService.addAll(List.of("g0", "g1"));
+        assertThat(summarize(crash(TWO_GROUPS, 0))).isEmpty();
+        assertThat(incidents(hang(TWO_GROUPS), crash(ONE_MASTER, 0)))
+                .map(Incident::groups)
+                .containsExactly(Set.of("g2"));
+
+        causes.add(Set.of("g0", "g1"));
+        assertThat(incidents(crash(TWO_GROUPS, 0))).map(Incident::groups).containsExactly(Set.of("g0", "g1"));
+    }
+
+    @Test
+    void harmful_shutdown_of_a_zone_counts_all_its_brokers() {
+        causes.add(Set.of("g1"));
+
+        assertThat(summarize(shutdown(ZONE, 0)).orElseThrow().headline().text())
+                .isEqualTo("12 of 36 brokers are lost, and 1 topic is unavailable");
     }
 
     @Test
@@ -324,7 +345,16 @@ class OutageSummarizerTest {
                     Instant since = Instant.ofEpochSecond(60L * loss.minute());
                     failed.put(
                             new Outage(
-                                    name, id, address, loss.kind(), since, loss.evidence(), List.of("ns2"), "", null),
+                                    name,
+                                    id,
+                                    address,
+                                    loss.kind(),
+                                    since,
+                                    loss.evidence(),
+                                    List.of("ns2"),
+                                    "",
+                                    null,
+                                    outOfService.contains(name)),
                             location);
                 }
                 if (loss == null || !loss.kind().isRemoval()) {

@@ -66,7 +66,7 @@ class ClusterLayoutTest {
                 new Topic("both", List.of(queues(4, PermOverride.NONE).get(0), onOther)),
                 new Topic("only-other", List.of(onOther)));
         Outage outage = new Outage(
-                "b2", 0, "10.0.0.2:10911", kind, Instant.EPOCH, Outage.Evidence.UNDECIDED, List.of(), "", null);
+                "b2", 0, "10.0.0.2:10911", kind, Instant.EPOCH, Outage.Evidence.UNDECIDED, List.of(), "", null, false);
         GroupStates groups =
                 new GroupStates(new TreeMap<>(Map.of("b1", GROUP, "b2", other)), Set.of(), List.of(outage), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), Map.of());
@@ -95,7 +95,8 @@ class ClusterLayoutTest {
                 Outage.Evidence.DOWN,
                 List.of(),
                 "",
-                null);
+                null,
+                false);
         GroupStates groups = new GroupStates(new TreeMap<>(Map.of("b1", GROUP)), Set.of(), List.of(silent), Map.of());
 
         ClusterLayout layout = new ClusterLayout(
@@ -115,7 +116,8 @@ class ClusterLayoutTest {
                 Outage.Evidence.NO_PEERS,
                 List.of(),
                 "",
-                null);
+                null,
+                false);
 
         assertThat(new GroupStates(new TreeMap<>(), Set.of(), List.of(late), Map.of()).unreliableBrokers())
                 .containsExactly("b1/0");

@@ -16,7 +16,13 @@ public final class AlertRules {
 
     private AlertRules() {}
 
+    /** Returns the alerting rules. */
     public static List<JSONObject> read() throws IOException {
+        return readAll().stream().filter(rule -> rule.containsKey("alert")).toList();
+    }
+
+    /** Returns the recording and the alerting rules. */
+    public static List<JSONObject> readAll() throws IOException {
         Object file = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(FILE));
         return JSONObject.from(file).getJSONArray("groups").toList(JSONObject.class).stream()
                 .flatMap(group -> group.getJSONArray("rules").toList(JSONObject.class).stream())
@@ -28,9 +34,10 @@ public final class AlertRules {
         return read().stream().map(rule -> rule.getString("alert")).toList();
     }
 
-    /** Returns the names of all metrics in the rules. */
+    /** Returns the names of all metrics in the rules, without the recorded ones. */
     public static Set<String> seriesNames() throws IOException {
-        return Expressions.seriesNames(
-                read().stream().map(rule -> rule.getString("expr")).toList());
+        return Expressions.seriesNames(readAll().stream()
+                .map(rule -> rule.getString("expr").replaceAll("\\w+:\\w+:\\w+", ""))
+                .toList());
     }
 }

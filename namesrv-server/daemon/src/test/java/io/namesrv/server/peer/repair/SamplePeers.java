@@ -40,7 +40,17 @@ final class SamplePeers {
         long ageMillis = drain.equals(DrainChange.NONE)
                 ? Long.MAX_VALUE
                 : NOW - drain.time().latestMillis();
-        var activity = new GroupActivity(0, ageMillis, drain.kind().name(), Map.of(), Map.of(), Map.of(), List.of());
+        var activity = new GroupActivity(
+                0,
+                ageMillis,
+                drain.kind().name(),
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                List.of());
         return view(address, new PeerBrokers(NOW, NOW, true, List.of(master), Map.of(GROUP, activity), List.of()));
     }
 

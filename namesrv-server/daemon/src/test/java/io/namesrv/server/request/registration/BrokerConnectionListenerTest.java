@@ -17,6 +17,7 @@ import io.namesrv.remoting.Connection;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.route.change.MinBrokerIdNotifier;
+import io.namesrv.server.route.change.PlannedWork;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.change.RouteEventRecorder;
 import java.net.InetSocketAddress;
@@ -45,7 +46,8 @@ class BrokerConnectionListenerTest {
     });
     private final EventLog events = new EventLog(1000, Clock.systemUTC());
     private final RouteChangePublisher publisher = new RouteChangePublisher(
-            Mockito.mock(MinBrokerIdNotifier.class), List.of(new RouteEventRecorder(events, routes, () -> 0)));
+            Mockito.mock(MinBrokerIdNotifier.class),
+            List.of(new RouteEventRecorder(events, routes, Mockito.mock(PlannedWork.class), () -> 0)));
     private final BrokerConnectionListener listener = new BrokerConnectionListener(routes, publisher);
 
     @BeforeEach

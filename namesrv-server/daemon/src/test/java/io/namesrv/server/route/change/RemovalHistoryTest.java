@@ -12,6 +12,7 @@ import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
@@ -76,7 +77,8 @@ class RemovalHistoryTest {
 
     private void publish(RouteChange change) {
         history.topics().changed(change, new ChangeOrigin("alice"));
-        new RouteEventRecorder(events, routes, () -> 0).changed(change, new ChangeOrigin("alice"));
+        new RouteEventRecorder(events, routes, history.plannedWork(), () -> 0)
+                .changed(change, new ChangeOrigin("alice"));
     }
 
     private List<String> lost() {
@@ -96,7 +98,8 @@ class RemovalHistoryTest {
         long version = history.version();
 
         assertThat(history.brokers().list())
-                .containsExactly(new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now, now));
+                .containsExactly(
+                        new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now, now, false));
         assertThat(topicsOfLostGroups()).containsExactly("t");
         assertThat(history.version()).isEqualTo(version);
 
@@ -267,5 +270,77 @@ class RemovalHistoryTest {
         register("b", 0, 3, others);
         Stream.of(others).forEach(topic -> publish(routes.deleteTopic(topic, ConnectionId.NONE)));
         assertThat(history.topics().find("t")).isEmpty();
+    }
+
+    @Test
+    void limit_forgets_retry_topics_and_routed_topics_before_unavailable_ones() {
+        register("live", 0, 9, "shared");
+        for (int port = 1; port <= 4; port++) {
+            register("g" + port, 0, port, "shared", "%RETRY%g" + port, "own" + port);
+            kill(port);
+        }
+
+        assertThat(topicsOfLostGroups()).containsExactlyInAnyOrder("own1", "own2", "own3", "own4");
+    }
+
+    @Test
+    void only_a_new_group_ends_the_losses_at_its_address() {
+        register("renamed", 0, 1, "t");
+        register("dead", 0, 2, "t");
+        register("moved", 0, 3, "t");
+        Stream.of(1, 2, 3).forEach(this::kill);
+        restart();
+        register("new", 0, 1, "t");
+        register("moved", 0, 2, "t");
+        now = now.plus(REGISTRATION_WAIT);
+
+        assertThat(history.brokers().list()).map(LostBroker::name).containsExactly("dead");
+    }
+
+    @Test
+    void broker_is_lost_if_a_known_group_takes_its_address_before_its_eviction() {
+        register("dead", 0, 1, "t");
+        register("moved", 0, 2, "t");
+        register("moved", 0, 1, "t");
+        now = now.plus(REGISTRATION_WAIT);
+
+        assertThat(history.brokers().list()).map(LostBroker::name).containsExactly("dead");
+    }
+
+    @Test
+    void restart_remembers_which_groups_were_out_of_service() {
+        register("drained", 0, 1, "t");
+        register("sticky", 0, 2, "t");
+        register("unused", 0, 3, "TBW102", "unused", "c");
+        register("working", 0, 4, "t");
+        register("frozen", 0, 5, "t");
+        history.plannedWork().masterFailed("frozen");
+        drain("drained");
+        drain("frozen");
+        routes.withholdWritePerm(Set.of("sticky"));
+        Stream.of(1, 2, 3, 4).forEach(this::kill);
+        RouteSnapshot snapshot = routes.snapshot();
+        restart();
+        routes.restore(snapshot, 120_000);
+
+        assertThat(Stream.of("drained", "sticky", "unused", "working", "frozen")
+                        .filter(history.plannedWork()::isOutOfService))
+                .containsExactly("drained", "sticky", "unused");
+    }
+
+    private void drain(String group) {
+        publish(routes.wipeWritePermOfBroker(group, ConnectionId.NONE).change());
+    }
+
+    @Test
+    void master_that_returns_as_a_slave_is_lost_until_its_group_has_a_master() {
+        register("a", 0, 1, "t");
+        kill(1);
+        register("a", 2, 1, "t");
+        assertThat(history.brokers().list()).map(LostBroker::reason).containsExactly(RemovalReason.DEMOTED);
+        assertThat(history.brokers().events()).isEmpty();
+
+        register("a", 0, 2, "t");
+        assertThat(lost()).isEmpty();
     }
 }

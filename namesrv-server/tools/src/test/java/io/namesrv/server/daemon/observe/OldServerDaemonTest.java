@@ -84,6 +84,7 @@ class OldServerDaemonTest {
         assertThat(oldServer.internals().pauses()).isZero();
         join(newServer);
         startBroker("pay", 0, newAddress(), "payments", "idle");
+        startBroker("search", 0, newAddress(), "queries");
         sendHeartbeats(25);
         for (DaemonConnection client : List.of(proxy, newServer.connect())) {
             query(client, List.of("orders", "payments"));

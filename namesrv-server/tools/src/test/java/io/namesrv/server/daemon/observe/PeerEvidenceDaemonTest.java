@@ -215,6 +215,6 @@ class PeerEvidenceDaemonTest {
         third.request(suspect.unregister());
 
         await().untilAsserted(() -> assertThat(run("status"))
-                .contains(cause + "ns2 and ns3 cannot hear it either.\n  Action: Start the broker."));
+                .contains("b2/0 at 10.1.0.3:10911 shut down and has not returned.\n  Action: Start the broker."));
     }
 }

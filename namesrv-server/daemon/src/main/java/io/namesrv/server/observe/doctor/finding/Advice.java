@@ -27,6 +27,8 @@ public enum Advice {
     FOLLOW_OUTAGE_OR_CREATE(
             "Several groups have failed together. Follow the summary of the outage before you restart single brokers."
                     + " The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key."),
+    RESTORE_ELECTION(
+            "Check the other members of the group, and its controller if it has one. DLedger needs a majority of its nodes."),
     START("Start the broker."),
     START_OR_CREATE(
             "Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on "

@@ -50,6 +50,10 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                 Severity.WARNING.describe(
                         "Clients get the routes of the broker only as long as a peer confirms it.",
                         Advice.CHECK_LINK.text());
+            case MASTER_CRASHING ->
+                Severity.WARNING.describe(
+                        "Sends to the group fail each time its master is lost.",
+                        "Read the log of the broker, and check its memory limit and its liveness probe.");
             case GROUP_WITHOUT_MASTER ->
                 Severity.WARNING.describe(
                         "Producers cannot send to the group.",

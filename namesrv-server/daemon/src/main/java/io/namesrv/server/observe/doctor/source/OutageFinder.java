@@ -15,6 +15,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
+import io.namesrv.server.peer.directory.GroupActivity;
 import io.namesrv.server.peer.directory.PeerBrokers;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
@@ -41,12 +42,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the brokers that have an outage at this server, and checks whether the peers still hear from them. Uses the
- * latest poll of the peers, so it does no I/O. Reads no topics. Thread-safe.
+ * latest poll of the peers, so it does no I/O. Thread-safe.
  */
 public final class OutageFinder {
 
     /** Two servers observe the same heartbeat or disconnection at most this far apart. */
     private static final long SAME_CONTACT_MILLIS = 2_000;
+
+    /** A broker whose unregistration has missed this server closes its connection within this time. */
+    private static final long SHUTDOWN_MILLIS = 30_000;
 
     /**
      * What this server has observed.
@@ -56,9 +60,19 @@ public final class OutageFinder {
      * @param lateAfterMillis the time without a contact after which a peer misses the broker too
      */
     private record Observation(
-            BrokerIdentity broker, Kind kind, Instant since, Instant observedAt, long lateAfterMillis, String detail) {
+            BrokerIdentity broker,
+            Kind kind,
+            Instant since,
+            Instant observedAt,
+            long lateAfterMillis,
+            String detail,
+            boolean outOfService) {
         Observation withKind(Kind other) {
-            return new Observation(broker, other, since, observedAt, lateAfterMillis, detail);
+            return new Observation(broker, other, since, observedAt, lateAfterMillis, detail, outOfService);
+        }
+
+        Observation asOutOfService() {
+            return new Observation(broker, kind, since, observedAt, lateAfterMillis, detail, true);
         }
 
         Outage toOutage(Evidence evidence, List<String> witnesses, @Nullable Lockout lockout) {
@@ -71,7 +85,8 @@ public final class OutageFinder {
                     evidence,
                     witnesses,
                     detail,
-                    lockout);
+                    lockout,
+                    outOfService);
         }
     }
 
@@ -137,9 +152,10 @@ public final class OutageFinder {
         List<Lockout> unidentified = unidentifiedLockouts();
         Set<List<String>> seen = new HashSet<>();
         List<Outage> outages = observe(brokers).stream()
-                .filter(own ->
-                        seen.add(List.of(own.broker().brokerName(), own.broker().brokerAddr())))
-                .map(own -> consultPeers(peers, own, possibleLockout(own, unidentified)))
+                .filter(own -> own.kind() == Kind.DEMOTED
+                        || seen.add(
+                                List.of(own.broker().brokerName(), own.broker().brokerAddr())))
+                .map(own -> consultPeers(peers, withPlannedWorkAt(peers, own), possibleLockout(own, unidentified)))
                 .toList();
         return new GroupStates(groups, sticky.keySet(), outages, Map.of());
     }
@@ -153,14 +169,16 @@ public final class OutageFinder {
         List<Observation> all = new ArrayList<>();
         sources.anomalies()
                 .rejections()
-                .forEach((broker, cause) -> all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause)));
+                .forEach((broker, cause) ->
+                        all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause, isOutOfService(broker))));
         List<LostBroker> lostBrokers = sources.removals().brokers().list();
         Stream.concat(
                         brokers.stream().map(BrokerIdentity::of),
                         lostBrokers.stream().map(OutageFinder::identityOf))
                 .forEach(broker -> sources.anomalies()
                         .heartbeatDenial(broker)
-                        .ifPresent(cause -> all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause))));
+                        .ifPresent(cause -> all.add(
+                                new Observation(broker, Kind.REJECTED, now, now, 0, cause, isOutOfService(broker)))));
         for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
             // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
             if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
@@ -170,7 +188,8 @@ public final class OutageFinder {
                         now,
                         now,
                         HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
-                        entry.peer()));
+                        entry.peer(),
+                        isOutOfService(BrokerIdentity.of(entry.broker()))));
             }
         }
         intervals.observe(brokers);
@@ -182,9 +201,38 @@ public final class OutageFinder {
                     lost.lastSeen(),
                     lost.at(),
                     HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
-                    ""));
+                    "",
+                    lost.outOfService()));
         }
         return all;
+    }
+
+    private boolean isOutOfService(BrokerIdentity broker) {
+        return sources.removals().plannedWork().isOutOfService(broker.brokerName());
+    }
+
+    /** Adds a shutdown or a drain that only peers have seen, because the broker did not reach this server. */
+    private Observation withPlannedWorkAt(List<Peer> peers, Observation own) {
+        Observation result = own;
+        for (Peer peer : peers) {
+            PeerBrokers poll = peer.view().brokers();
+            GroupActivity group = poll.of(own.broker().brokerName());
+            Long shutDownAge = group.shutDownMillis().get(own.broker().brokerAddr());
+            Long outOfServiceAge = group.outOfServiceMillis().get(own.broker().brokerAddr());
+            if (shutDownAge != null && poll.queriedAt() - shutDownAge > toBrokerClock(own.since()) - SHUTDOWN_MILLIS) {
+                result = result.withKind(Kind.SHUT_DOWN);
+            }
+            if (outOfServiceAge != null
+                    && poll.queriedAt() - outOfServiceAge > toBrokerClock(own.observedAt()) + SAME_CONTACT_MILLIS) {
+                result = result.asOutOfService();
+            }
+        }
+        return result;
+    }
+
+    private long toBrokerClock(Instant time) {
+        return sources.clock().millis()
+                - Duration.between(time, clock.instant()).toMillis();
     }
 
     private static BrokerIdentity identityOf(LostBroker lost) {
@@ -212,8 +260,14 @@ public final class OutageFinder {
         }
         long observedAt = silentSince == null ? lastSeen : silentSince;
         Instant since = now.minusMillis(millis - Math.min(lastSeen, observedAt));
-        return Optional.of(
-                new Observation(identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, ""));
+        return Optional.of(new Observation(
+                identity,
+                kind,
+                since,
+                now.minusMillis(millis - observedAt),
+                lateAfterMillis,
+                "",
+                isOutOfService(identity)));
     }
 
     /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
@@ -248,6 +302,7 @@ public final class OutageFinder {
             case EVICTED -> Kind.EVICTED;
             case CONNECTION_CLOSED -> Kind.DISCONNECTED;
             case UNREGISTERED -> Kind.SHUT_DOWN;
+            case DEMOTED -> Kind.DEMOTED;
             case DELETED, NO_LONGER_REGISTERED -> Kind.REPLACED;
         };
     }
@@ -302,7 +357,9 @@ public final class OutageFinder {
     private PeerOpinion opinionOf(PeerBrokers peer, List<BrokerOffer> offers, Observation own) {
         String address = own.broker().brokerAddr();
 
-        if (offers.isEmpty() && !own.kind().isRemoval()) {
+        if (own.kind() == Kind.DEMOTED) {
+            return peer.listsMasterOf(own.broker().brokerName()) ? PeerOpinion.UNDECIDED : PeerOpinion.MISSES;
+        } else if (offers.isEmpty() && !own.kind().isRemoval()) {
             return PeerOpinion.UNKNOWN;
         }
         Registration.Broker listed = offers.stream()
@@ -326,8 +383,7 @@ public final class OutageFinder {
 
     /** Returns the latest time at which this server can have heard from a broker, on the clock for broker timeouts. */
     private long lastContactMillis(Observation own, long timeoutMillis) {
-        long ageMillis = Duration.between(own.observedAt(), clock.instant()).toMillis();
-        long observedAtMillis = sources.clock().millis() - ageMillis;
+        long observedAtMillis = toBrokerClock(own.observedAt());
         // A broker is evicted or borrowed only after a whole timeout without contact.
         boolean expired = own.kind() == Kind.EVICTED || own.kind() == Kind.BORROWED;
         return expired ? observedAtMillis - timeoutMillis : observedAtMillis;

@@ -1,0 +1,168 @@
+package io.namesrv.system.field;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.namesrv.system.peers.ApachePeers;
+import io.namesrv.system.peers.ApacheScripts;
+import io.namesrv.system.peers.BrokerSetup;
+import io.namesrv.system.peers.BuildPaths;
+import io.namesrv.system.peers.Clusters;
+import io.namesrv.system.peers.NetworkNamespace;
+import io.namesrv.system.peers.Processes;
+import io.namesrv.system.peers.Traffic;
+import io.namesrv.system.support.Programs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Restarts and retires real brokers with the recipes of {@code docs/operate.md}, under traffic and with its monitoring. */
+@Tag("field")
+@Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("NullAway.Init") // the test starts the cluster
+final class PlannedWorkFieldTest {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path root;
+
+    @AutoClose
+    private final Processes processes = new Processes();
+
+    @AutoClose
+    private Traffic traffic;
+
+    private ProductionServers servers;
+    private Monitoring monitoring;
+    private NetworkNamespace brokerHost;
+
+    @BeforeEach
+    void startServers() throws Exception {
+        assumeTrue(
+                Programs.isOnPath("prometheus") && Programs.isOnPath(Monitoring.ALERTMANAGER),
+                "needs Prometheus and Alertmanager");
+        servers = new ProductionServers(root, processes);
+        servers.restart();
+        monitoring = new Monitoring(servers, root);
+        brokerHost = servers.addHost("brokers", "10.2.0.11");
+        ApacheScripts.write(root, programs(Clusters.NEWEST), "operator");
+    }
+
+    @Test
+    void restarts_of_drained_containers_do_not_page_but_an_unrelated_death_does() throws Exception {
+        Map<String, BrokerContainer> brokers = new TreeMap<>(Map.of(
+                "broker-a", startBroker(Clusters.NEWEST, "broker-a", 10911),
+                "broker-b", startBroker("4.9.7", "broker-b", 10921),
+                "broker-c", startBroker("5.3.3", "broker-c", 10931)));
+        traffic = startTraffic("-c " + Clusters.CLUSTER);
+        monitoring.silenceForMaintenance();
+
+        for (var broker : brokers.entrySet()) {
+            Queue<String> recipe = servers.blocksOf("operate.md", "Restart all brokers");
+            run(recipe.remove().replace("broker-a", broker.getKey()));
+            broker.getValue().stop();
+            assertPagesStay(0, Duration.ofMinutes(1));
+            broker.getValue().start();
+            servers.awaitAlive(broker.getKey() + "/0");
+            assertThat(run(recipe.remove().replace("broker-a", broker.getKey())))
+                    .doesNotContain("OUTAGE");
+        }
+        assertNothingIsLost();
+        assertThat(servers.items("events?kind=broker_connection_closed")).hasSize(9);
+        assertThat(monitoring.pages()).isEmpty();
+
+        Objects.requireNonNull(brokers.get("broker-b")).stop();
+        await().atMost(Duration.ofMinutes(3)).until(() -> !monitoring.pages().isEmpty());
+        assertPagesStay(1, Duration.ofMinutes(1));
+        assertThat(monitoring.pages().get(0)).startsWith("Outage in group broker-b: ");
+    }
+
+    @Test
+    void broker_with_the_only_copy_of_a_topic_is_retired_without_a_loss_or_a_page() throws Exception {
+        startBroker("4.9.7", "broker-a", 10911);
+        BrokerContainer retired = startBroker(Clusters.NEWEST, "broker-b", 10921);
+        traffic = startTraffic("-b 10.2.0.11:10921");
+        List<String> steps = servers.blocksOf("operate.md", "Retire a broker").stream()
+                .map(step -> step.replace("10.2.0.12:10911", "10.2.0.11:10921")
+                        .replace("invoices", Clusters.TOPIC)
+                        .replace("GROUP", "traffic_consumer"))
+                .toList();
+
+        assertThat(run("set +e\n" + steps.get(0) + "true")).containsPattern("(?m)^" + Clusters.TOPIC + " .* 1$");
+        run(steps.get(2) + "[ $? != 0 ]");
+        assertThat(servers.items("events?kind=perm_wiped"))
+                .as("drains before the topic has a copy")
+                .isEmpty();
+        run(steps.get(1));
+        assertThat(run(steps.get(2))).contains("update broker config success");
+        assertThat(run(steps.get(3)).lines().filter(line -> line.matches("\\S+ +broker-b +\\d.*")))
+                .isNotEmpty()
+                .allMatch(line -> line.split(" +", -1)[5].equals("0"), "has a Diff of 0");
+        String hook = List.copyOf(servers.blocksOf("operate.md", "Restart all brokers"))
+                .get(2);
+        retired.stopWithHook(hook.replaceAll("(?s).*\\[|].*|,", ""));
+        assertThat(servers.items("events?kind=broker_unregistered")).hasSize(3);
+
+        assertPagesStay(0, Duration.ofMinutes(6));
+        servers.commandOnAll(steps.get(4).replace("mqnamesrv ", ""));
+        assertThat(servers.commandOnAll("status")).doesNotContain("broker-b");
+        assertNothingIsLost();
+    }
+
+    private ApachePeers programs(String version) throws Exception {
+        return ApachePeers.of(version, root, ProductionServers.ADDRESSES);
+    }
+
+    private BrokerContainer startBroker(String version, String name, int port) throws Exception {
+        BrokerSetup setup = BrokerSetup.master(Clusters.CLUSTER, name, port)
+                .with("brokerIP1", "10.2.0.11")
+                .with("bindAddress", "10.2.0.11");
+        var container = new BrokerContainer(brokerHost, programs(version), setup);
+        container.start();
+        servers.awaitAlive(name + "/0");
+        return container;
+    }
+
+    /** The clients poll their routes at the default interval. */
+    private Traffic startTraffic(String placement) throws Exception {
+        assertThat(run("mqadmin updateTopic -n \"$LIST\" -t " + Clusters.TOPIC + " " + placement))
+                .contains("success");
+        return Traffic.start(
+                programs("5.3.3").on(servers.addHost("clients", "10.3.0.1")).withJvmOptions("-DpollMillis=30000"),
+                "traffic");
+    }
+
+    private String run(String commands) throws InterruptedException {
+        return servers.operatorHost().run("""
+                export JAVA_HOME='%s' PATH='%s':$PATH LIST='%s'
+                mqadmin() { sh bin/mqadmin "$@"; }
+                %s""".formatted(
+                        BuildPaths.jdk(), BuildPaths.home().resolve("bin"), ProductionServers.ADDRESSES, commands));
+    }
+
+    private void assertPagesStay(int count, Duration time) {
+        await().during(time)
+                .atMost(time.plusMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(monitoring.pages()).hasSize(count));
+    }
+
+    private void assertNothingIsLost() throws Exception {
+        traffic.awaitFlow();
+        Traffic.Result result = traffic.finish();
+        assertThat(result.acked()).as(result.toString()).isEqualTo(result.sent());
+        assertThat(result.lost()).isZero();
+    }
+}
