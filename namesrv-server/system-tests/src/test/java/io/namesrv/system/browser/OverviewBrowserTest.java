@@ -80,7 +80,7 @@ class OverviewBrowserTest {
         clock.advance(46_000);
         daemon.register(master());
         daemon.internals().scanNow();
-        browser.awaitText("mqnamesrv dismiss b2/0", "Removed brokers", "topic removed with its broker");
+        browser.awaitText("mqnamesrv dismiss", "Removed brokers", "topic removed with its broker");
         assertThat(browser.text("#summary")).contains("Brokers alive\n1 of 2");
 
         daemon.register(second);

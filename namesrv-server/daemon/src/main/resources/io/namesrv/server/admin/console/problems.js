@@ -288,9 +288,6 @@ export const outageCard = ({cause, since, evidence, routing, advice, commands}) 
       h.h2(outageBadge(), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
       routing.text !== '' && h.p(phrase(routing)),
-      problems()
-        .filter(check => check.name === 'broker_lost' && repeatsOutage(check))
-        .map(({findings}) => dismissal(findings[0].object)),
     ),
     h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
     commandBlock(commands, t`Brokers`),
