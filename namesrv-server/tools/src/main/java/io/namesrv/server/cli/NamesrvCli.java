@@ -32,6 +32,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.Set;
@@ -53,6 +54,13 @@ public final class NamesrvCli {
 
     /** An option whose hyphens a word processor or an input method has replaced. It would be read as a name. */
     private static final Pattern PASTED_OPTION = Pattern.compile("^[\\u2010-\\u2015\\u2212\\uFF0D]{1,2}[A-Za-z-]+");
+
+    /** What an unexpected argument most likely means, by command. */
+    private static final Map<String, String> ARGUMENT_HINTS = Map.of(
+            "status", " (for another server, use --admin)",
+            "doctor", " (for one topic, use mqnamesrv explain)",
+            "check-config", " (for a file, use -c)",
+            "sync", " (for one peer, use --from)");
 
     private NamesrvCli() {}
 
@@ -165,8 +173,11 @@ public final class NamesrvCli {
 
     /** Describes a mistake in the arguments. Omits the value of an unknown option, which can be a token. */
     private static String describe(ParameterException e) {
-        if (!(e instanceof UnmatchedArgumentException unknown) || !unknown.isUnknownOption()) {
+        if (!(e instanceof UnmatchedArgumentException unknown)) {
             return String.valueOf(e.getMessage());
+        } else if (!unknown.isUnknownOption()) {
+            return e.getMessage()
+                    + ARGUMENT_HINTS.getOrDefault(e.getCommandLine().getCommandName(), "");
         }
         String option = unknown.getUnmatched().get(0).split("=", 2)[0];
         return "Unknown option: '" + option + "'" + suggestOption(option, e);
@@ -177,6 +188,8 @@ public final class NamesrvCli {
         Set<String> known = e.getCommandLine().getCommandSpec().optionsMap().keySet();
         if (option.equals("-n") && known.contains("--admin")) { // mqadmin selects the server with -n
             return " (use --admin HOST:PORT with the adminPort of the name server)";
+        } else if (option.equals("-t") && known.contains("--client")) { // and the topic with -t
+            return " (type the topic without -t)";
         }
         // Any two short options differ in only one letter.
         return option.length() > 2 ? SpellingSuggestion.hint(known, option) : "";

@@ -89,7 +89,7 @@ final class NamesrvCliTest {
         "snapshot,Missing required subcommand",
         "snapshot inspect,Missing required parameter: 'FILE'",
         "topics a b,Unmatched argument at index 2: 'b'",
-        "status x,Unmatched argument at index 1: 'x'"
+        "clusters x,Unmatched argument at index 1: 'x'"
     })
     void missing_and_surplus_arguments_are_rejected(String line, String message) {
         Result end = run(line.split(" ", -1));

@@ -23,8 +23,8 @@ export const CHINESE_DIAGNOSES = {
     '开启 orderMessageEnable 时，生产者和 Proxy 无法使用该主题。',
   'Clients that know several name servers switch to another one, and their first query can fail.':
     '配置了多个 NameServer 的客户端会切换到其他节点，切换时的第一次查询可能失败。',
-  'Start the name server, or check the network and the access control. If it was removed on purpose, remove it from comparePeers and bootstrapPeers.':
-    '启动该 NameServer，或检查网络和访问控制。如果是有意下线，请将其从 comparePeers 和 bootstrapPeers 中删除。',
+  'Check that the name server runs, and check DNS, the network and the access control. If it was removed on purpose, remove it from comparePeers and bootstrapPeers.':
+    '确认该 NameServer 正在运行，并检查 DNS、网络和访问控制。如果是有意下线，请将其从 comparePeers 和 bootstrapPeers 中删除。',
   'Clients get different routes from different name servers.': '客户端从不同的 NameServer 获取到不同的路由。',
   'The latest change is not fully in effect, and the next start of the name server can fail.':
     '最近的修改没有完全生效，NameServer 下次启动可能失败。',

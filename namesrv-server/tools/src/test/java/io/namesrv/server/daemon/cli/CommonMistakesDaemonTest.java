@@ -19,6 +19,8 @@ class CommonMistakesDaemonTest extends ProblemsFixture {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             stop           | 1 | unknown command stop (to stop the name server, run: mqshutdown namesrv)
+            doctor orders  | 1 | Unmatched argument at index 1: 'orders' (for one topic, use mqnamesrv explain)
+            route -t t1    | 1 | Unknown option: '-t' (type the topic without -t)
             clients orders | 0 | for the clients of a topic, use --topic
             impact brokera | 1 | broker "brokera" matches no registered broker (did you mean broker-a?)
             compare        | 1 | the name server on this machine has no list of all name servers: name them as arguments, or set comparePeers

@@ -67,7 +67,7 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                 Severity.WARNING.describe(
                         "Clients that know several name servers switch to another one, and their first query can "
                                 + "fail.",
-                        "Start the name server, or check the network and the access control. If it was removed on"
+                        "Check that the name server runs, and check DNS, the network and the access control. If it was removed on"
                                 + " purpose, remove it from comparePeers and bootstrapPeers.");
             case PEER_BROKERS_DIFFER ->
                 Severity.WARNING.describe(
