@@ -49,7 +49,7 @@ public final class BrokerEndpoints {
 
     record GroupMembers(String name, List<Broker> members) {}
 
-    record Group(
+    public record Group(
             String name,
             Optional<String> cluster,
             List<Broker> members,

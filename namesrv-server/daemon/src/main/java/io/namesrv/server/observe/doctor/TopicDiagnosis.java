@@ -24,6 +24,7 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
@@ -373,10 +374,11 @@ final class TopicDiagnosis {
                 : text;
     }
 
-    /** Returns no command while a limit skips topics, because the command would overwrite the settings of such a topic. */
+    /** Returns no command if only this server may lack the topic, because the command would overwrite its settings. */
     private List<String> createInLargestCluster(String topic) {
         if (TopicKind.of(topic) != TopicKind.NORMAL
-                || !sources.anomalies().skippedTopics().isEmpty()) {
+                || !sources.anomalies().skippedTopics().isEmpty()
+                || !sources.servers().comparisons().latest().stream().allMatch(ComparisonResult::equal)) {
             return List.of();
         }
         ClusterBalance cluster = Collections.max(

@@ -3,8 +3,8 @@ export const CHINESE_DIAGNOSES = {
   // the meaning and the advice of each check
   'Correct the name or the namespace in the client, or create the topic.':
     '更正客户端中的主题名或命名空间，或创建该主题。',
-  'If the name is right, create the topic, for example with this command.':
-    '如果名称无误，请创建该主题，例如使用以下命令。',
+  'If the name is right, create the topic. Check that the command selects the right cluster.':
+    '如果名称无误，请创建该主题。请确认命令所选的集群正确。',
   'Clients of this name server do not find the skipped topics on this broker group.':
     '使用本节点的客户端在该 Broker 组上找不到被跳过的主题。',
   'Delete topics that are not needed, or raise the setting in the configuration file and restart.':

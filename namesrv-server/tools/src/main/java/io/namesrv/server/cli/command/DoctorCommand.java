@@ -19,8 +19,7 @@ public final class DoctorCommand extends AdminCommand {
         CheckReport report = fetch(client, "/api/v1/checks", CheckReport.class);
         if (!json()) {
             ProblemList problems = ProblemList.of(report);
-            int limit = terminal().isBrief() ? ProblemPrinter.BRIEF_LIMIT : Integer.MAX_VALUE;
-            new ProblemPrinter(terminal(), limit, client.host()).print(problems);
+            new ProblemPrinter(terminal(), client.host()).print(problems);
             printResults(report.checks());
             report.checks().stream()
                     .flatMap(check -> check.unusedSilences().stream())

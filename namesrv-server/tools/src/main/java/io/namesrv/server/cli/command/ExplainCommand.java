@@ -32,7 +32,7 @@ public final class ExplainCommand extends AdminCommand {
         String path = viewOptions.addTo("/api/v1/explain?topic=" + AdminClient.urlEncode(topic));
         Explanation explanation = fetch(client, path, Explanation.class);
         if (!json()) {
-            printVerdict(explanation.verdict(), new ProblemPrinter(terminal(), 0, client.host()));
+            printVerdict(explanation.verdict(), new ProblemPrinter(terminal(), client.host()));
             printSteps(explanation.steps());
         }
         // An earlier release has no verdict.
@@ -42,10 +42,11 @@ public final class ExplainCommand extends AdminCommand {
     }
 
     private void printSteps(List<Step> steps) {
+        List<Step> failed =
+                steps.stream().filter(step -> !step.ok()).limit(BRIEF_STEPS).toList();
         List<Step> shown = terminal().isBrief() && steps.size() > BRIEF_STEPS
                 ? steps.stream()
-                        .filter(step -> !step.ok() || step.broker().isEmpty())
-                        .limit(BRIEF_STEPS)
+                        .filter(step -> failed.contains(step) || step.broker().isEmpty())
                         .toList()
                 : steps;
         Table table = new Table("STEP", "RESULT", "DETAIL");
@@ -65,7 +66,7 @@ public final class ExplainCommand extends AdminCommand {
         if (verdict.similar().size() > 1) {
             terminal().line("Similar topics: " + String.join(", ", verdict.similar()));
         }
-        verdict.commands().forEach(printer::printCommand);
+        printer.printCommands(verdict.commands());
         if (!verdict.sentences().isEmpty()) { // an earlier release has no verdict
             terminal().line("");
         }

@@ -2,6 +2,7 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.remoting.UserText;
+import io.namesrv.server.admin.api.BrokerEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints.Summary;
 import io.namesrv.server.admin.api.TopicEndpoints.UnusedBasis;
 import io.namesrv.server.cli.output.CoveragePrinter;
@@ -65,8 +66,11 @@ public final class TopicsCommand extends ListCommand<Summary> {
     @Override
     int show(AdminClient client) throws CliException {
         if (broker.isPresent()) {
-            // Fails for an unknown group, whose empty list would suggest that it can be retired.
-            client.getOrThrow("/api/v1/brokers/" + AdminClient.urlEncode(UserText.strip(broker.get())) + "?limit=1");
+            // An empty list for an unknown or stopped group would suggest that it can be retired.
+            String path = "/api/v1/brokers/" + AdminClient.urlEncode(UserText.strip(broker.get())) + "?limit=1";
+            if (client.get(path, BrokerEndpoints.Group.class).members().isEmpty()) {
+                throw new CliException(broker.get() + " is not registered, so its topics are unknown (start it first)");
+            }
         }
         if (!unused) {
             return super.show(client);

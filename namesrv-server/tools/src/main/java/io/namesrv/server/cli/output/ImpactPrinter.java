@@ -64,7 +64,7 @@ public final class ImpactPrinter {
             lines.add(new StyledText("  " + Plurals.count(names.total(), noun) + " " + loss, AnsiStyle.BAD));
         }
         if (brief && names.total() > BRIEF_NAMES) {
-            lines.add(StyledText.of("    " + firstNames(names.items(), names.total()) + " (use --full)"));
+            lines.add(StyledText.of("    " + firstNames(names.items(), names.total()) + " (see impact --full)"));
             return;
         }
         names.items().forEach(name -> lines.add(StyledText.of("    " + name)));

@@ -2,6 +2,7 @@ package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.ProblemList.Problem;
@@ -39,6 +40,11 @@ public final class ProblemPrinter {
         this.terminal = terminal;
         this.limit = terminal.isFull() ? Integer.MAX_VALUE : limit;
         this.host = host;
+    }
+
+    /** Creates a printer that shortens only the output for a terminal. */
+    public ProblemPrinter(Terminal terminal, String host) {
+        this(terminal, terminal.isBrief() ? BRIEF_LIMIT : Integer.MAX_VALUE, host);
     }
 
     /** Returns the style of the label of a {@link Severity}. */
@@ -115,8 +121,7 @@ public final class ProblemPrinter {
                     .flatMap(problem -> problem.commands().stream())
                     .distinct()
                     .toList();
-            commands.stream().limit(limit).forEach(this::printCommand);
-            printMore("    ", commands.size() - limit, "more command");
+            printCommands(commands);
         });
         printMore("  ", omitted + Math.max(0, problems.size() - limit), "more finding");
         terminal.line("");
@@ -128,8 +133,9 @@ public final class ProblemPrinter {
         terminal.line(
                 "  ", new StyledText(problem.cause().text(), AnsiStyle.HEADING), new StyledText(age, AnsiStyle.FAINT));
         if (!problem.affected().isEmpty()) {
+            // The server may have cut a list that reaches its limit, so such a list always ends with an ellipsis.
             List<String> shown = problem.affected().stream()
-                    .limit(terminal.isFull() ? Integer.MAX_VALUE : NAMES_MAX)
+                    .limit(terminal.isFull() ? Findings.LIMIT - 1 : NAMES_MAX)
                     .toList();
             terminal.listLine(
                     "    affected: " + new TruncatedNames(problem.affected().size(), shown).examples(),
@@ -139,12 +145,18 @@ public final class ProblemPrinter {
 
     private void printMore(String indent, long count, String noun) {
         if (count > 0) {
-            terminal.line(indent + "and " + Plurals.count(count, noun) + (terminal.isBrief() ? " (use --full)" : ""));
+            terminal.line(indent + "and " + Plurals.count(count, noun)
+                    + (terminal.isBrief() ? " (--full shows up to " + Findings.LIMIT + ")" : ""));
         }
     }
 
+    public void printCommands(List<String> commands) {
+        commands.stream().limit(limit).forEach(this::printCommand);
+        printMore("    ", commands.size() - limit, "more command");
+    }
+
     /** Prints an indented command. {@link Terminal#line} would truncate a long one. */
-    public void printCommand(String command) {
+    private void printCommand(String command) {
         // A server that does not know its own name uses the loopback address, which is another server here.
         String addressed = command.replaceFirst("(?<= -n '?)127\\.0\\.0\\.1:", Matcher.quoteReplacement(host + ":"));
         terminal.printRaw("    " + TerminalText.escapeJson(addressed) + "\n");

@@ -144,7 +144,7 @@ class LongListsDaemonTest extends ProblemsFixture {
                 .hasSizeLessThan(10)
                 .containsSequence(
                         "  110 topics would have no writable queue",
-                        "    t100, t101, t102, t103, t104 and 105 more (use --full)")
+                        "    t100, t101, t102, t103, t104 and 105 more (see impact --full)")
                 .endsWith("Clients can be affected if these brokers stop.");
         assertThat(atTerminal("impact b1 --limit 100"))
                 .isEqualTo(run("impact b1").out().lines().toList())
@@ -152,7 +152,7 @@ class LongListsDaemonTest extends ProblemsFixture {
         assertThat(atTerminal("impact b1 --full")).contains("    t209");
         assertThat(atTerminal("doctor"))
                 .hasSizeLessThan(24)
-                .contains("  and 108 more findings (use --full)")
+                .contains("  and 108 more findings (--full shows up to 100)")
                 .endsWith("111 risks");
         assertThat(atTerminal("doctor --full"))
                 .hasSameSizeAs(run("doctor").out().lines().toList())
@@ -169,6 +169,12 @@ class LongListsDaemonTest extends ProblemsFixture {
         assertThat(atTerminal("explain orders"))
                 .contains("permission  no      b9: permission 4 instead of the declared 6")
                 .endsWith("(19 steps omitted, use --full)");
+
+        for (int i = 10; i < 30; i++) {
+            daemon.register(broker(i, "orders"));
+            drain("b" + i);
+        }
+        assertThat(atTerminal("explain orders")).hasSizeLessThan(25).anyMatch(line -> line.startsWith("answer "));
     }
 
     @ParameterizedTest

@@ -226,5 +226,11 @@ class ClusterUsageTest {
         assertThat(run("topics --broker easten"))
                 .isEqualTo(
                         new CommandResult(1, "", "no broker with this name is registered (did you mean eastern?)\n"));
+
+        daemon.request(
+                TestBroker.master().name("eastern").addr("10.0.0.9:10911").unregister());
+        await().untilAsserted(() -> assertThat(run("topics --broker eastern"))
+                .isEqualTo(new CommandResult(
+                        1, "", "eastern is not registered, so its topics are unknown (start it first)\n")));
     }
 }

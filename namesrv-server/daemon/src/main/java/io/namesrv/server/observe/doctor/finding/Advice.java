@@ -41,7 +41,7 @@ public enum Advice {
                     + "Otherwise, create it again, and add attributes such as message.type with -a."),
     ADMIT_SERVER(
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
-    CREATE_TOPIC("If the name is right, create the topic, for example with this command."),
+    CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
     SET_BROKER_IP("Set brokerIP1 of the broker to an address that the client can reach, and restart the broker."),

@@ -22,6 +22,7 @@ public final class Findings {
             CheckName.TOPIC_UNAVAILABLE,
             CheckName.TOPIC_MISSING,
             CheckName.ORDER_CONF_BROKEN,
+            CheckName.PEER_KEYS_DIFFER,
             CheckName.WRITE_QUEUES_EXCEED_READ,
             CheckName.TOPIC_ON_ONE_BROKER,
             CheckName.BROKER_WITHOUT_TOPICS,
