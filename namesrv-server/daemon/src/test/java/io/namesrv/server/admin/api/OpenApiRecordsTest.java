@@ -146,6 +146,8 @@ class OpenApiRecordsTest {
             addSchema(location + "[]", items, lines);
         }
         if (schema.get("properties") instanceof JSONObject members) {
+            // Later releases add members. OpenAPI Generator would also create a map whose getters return nothing.
+            assertThat(schema.get("additionalProperties")).as(location).isNotEqualTo(false);
             members.forEach((name, member) -> addSchema(location + "." + name, (JSONObject) member, lines));
         } else if (schema.get("additionalProperties") instanceof JSONObject values) {
             addSchema(location + ".*", values, lines);
