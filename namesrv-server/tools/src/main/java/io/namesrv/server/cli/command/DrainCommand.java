@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -23,9 +22,6 @@ import picocli.CommandLine.Parameters;
  * The command {@code drain}: removes the write permission of broker groups at all name servers and reports when all
  * producers have refreshed their routes.
  */
-@Command(
-        footer = "Exit codes: 0 successful at all servers; 1 a server rejected the request, did not respond or still"
-                + " returns the broker as writable, or no server knows the broker; 69 no server responds.")
 public final class DrainCommand extends ClusterCommand {
     private static final Duration COUNTDOWN_INTERVAL = Duration.ofSeconds(10);
 
