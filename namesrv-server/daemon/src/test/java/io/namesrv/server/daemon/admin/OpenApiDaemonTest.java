@@ -199,6 +199,9 @@ class OpenApiDaemonTest {
             JSONObject resolved = new JSONObject();
             object.forEach((key, value) -> resolved.put(key, resolve(value)));
             resolved.remove("format");
+            if (resolved.containsKey("properties")) {
+                resolved.putIfAbsent("additionalProperties", false); // each member of this release must be described
+            }
             return resolved.get("type") instanceof JSONArray types ? oneOfTypes(resolved, types) : resolved;
         }
         if (schema instanceof JSONArray array) {
@@ -229,7 +232,8 @@ class OpenApiDaemonTest {
         assertThat(strict.validate(JSON.parse("{}")).isSuccess()).isFalse();
         String event =
                 "{\"seq\":1,\"at\":\"\",\"kind\":\"k\",\"cluster\":null,\"broker\":null,\"id\":null,\"addr\":null,"
-                        + "\"topic\":null,\"peer\":null,\"text\":\"\",\"reason\":null,\"queues\":null,\"zone\":null,\"lastSeen\":null";
+                        + "\"topic\":null,\"peer\":null,\"text\":\"\",\"reason\":null,\"queues\":null,\"zone\":null,\"lastSeen\":null,"
+                        + "\"outOfService\":false";
         assertThat(strict.validate(JSON.parse(event + "}")).isSuccess()).isTrue();
         assertThat(strict.validate(JSON.parse(event + ",\"more\":1}")).isSuccess())
                 .isFalse();
