@@ -64,6 +64,7 @@ class OverviewBrowserTest {
 
     @Test
     void broker_without_heartbeats_is_late_then_lost_until_it_registers_again() throws Exception {
+        daemon.with("checksSilenced", "server_degraded:scanner").restart(); // the clock jumps
         TestBroker second = numbered(2).topics(new Topic("t1"), new Topic("t2"));
         daemon.register(second, master());
         clock.advance(75_000);
