@@ -76,5 +76,10 @@ set -f
 # In the locale C, which services often have, the JVM cannot open files whose names contain characters outside of ASCII. It also
 # uses that locale if any variable names one that is not installed, as SSH often does. The command locale then prints a warning.
 use_working_locale() {
-    case $(locale charmap 2>&1) in ANSI_X3.4-1968 | *ASCII | *' '*) export LC_ALL=C.UTF-8 ;; esac
+    case $(locale charmap 2>&1) in ANSI_X3.4-1968 | *ASCII | *' '*) ;; *) return 0 ;; esac
+    # Older systems lack C.UTF-8.
+    for candidate in C.UTF-8 "${LANG:-C}" en_US.UTF-8; do
+        [ "$(env LC_ALL="$candidate" locale charmap 2>&1)" != UTF-8 ] || { export LC_ALL="$candidate" && return; }
+    done
+    export LC_ALL=C.UTF-8
 }
