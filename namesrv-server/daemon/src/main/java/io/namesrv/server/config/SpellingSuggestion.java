@@ -27,6 +27,13 @@ public final class SpellingSuggestion {
         return best;
     }
 
+    /** Like {@link #among}, but for broker groups. Another last character means another group, not a typing error. */
+    public static Optional<String> amongGroups(Collection<String> known, String name) {
+        return among(known, name)
+                .filter(similar ->
+                        similar.length() != name.length() || !similar.regionMatches(0, name, 0, name.length() - 1));
+    }
+
     /** Returns a suffix for a message, such as {@code " (did you mean listenPort?)"}, or an empty string. */
     public static String hint(Collection<String> known, String word) {
         return among(known, word)

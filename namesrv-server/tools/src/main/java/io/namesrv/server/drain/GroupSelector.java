@@ -48,7 +48,8 @@ final class GroupSelector {
     private static boolean resembles(String typed, BrokerData group) {
         return typed.startsWith(group.brokerName() + "/")
                 || group.brokerAddrs().containsValue(typed)
-                || SpellingSuggestion.among(List.of(group.brokerName()), typed).isPresent();
+                || SpellingSuggestion.amongGroups(List.of(group.brokerName()), typed)
+                        .isPresent();
     }
 
     private static TruncatedNames namesOf(Stream<BrokerData> groups) {

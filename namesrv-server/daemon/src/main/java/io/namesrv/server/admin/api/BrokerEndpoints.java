@@ -200,10 +200,7 @@ public final class BrokerEndpoints {
 
     /** Like {@link #brokerNotFound(String)}, but suggests a known name if one is similar. */
     static AdminException brokerNotFound(String message, String name, Collection<String> known) {
-        // The groups of a cluster often differ only in their last character, which is then no typing error.
-        return SpellingSuggestion.among(known, name)
-                .filter(similar ->
-                        similar.length() != name.length() || !similar.regionMatches(0, name, 0, name.length() - 1))
+        return SpellingSuggestion.amongGroups(known, name)
                 .map(similar -> AdminException.notFound(
                         AdminException.BROKER_NOT_FOUND, message, "did you mean " + similar + "?"))
                 .orElseGet(() -> brokerNotFound(message));

@@ -279,6 +279,14 @@ class DrainDaemonTest {
     }
 
     @Test
+    void last_group_is_not_suggested_in_place_of_a_missing_one() throws Exception {
+        first.register(master());
+
+        assertThat(CommandResult.run("drain", "b2", "--on", first.address()).lines())
+                .containsExactly("No name server knows a broker b2 (broker groups: b1).");
+    }
+
+    @Test
     void unknown_broker_name_is_reported() throws Exception {
         first.register(master());
         second.register(master());
