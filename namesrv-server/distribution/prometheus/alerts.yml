@@ -45,7 +45,8 @@ groups:
             incident:namesrv_outage_confirmed:count
             or max_over_time(incident:namesrv_outage_confirmed:count[90s])
               and on (job, namespace, service, cluster, incident) ALERTS{alertname="NamesrvOutage",alertstate="firing"})
-        # The servers report a failure after about 25 seconds. To delay the page and ignore shorter outages, raise "for".
+        # The servers report a failure after about 25 seconds. To delay the page and ignore shorter outages, raise "for"
+        # in each copy of these rules.
         for: 0s
         labels:
           severity: critical
@@ -273,10 +274,22 @@ groups:
           description: *problems
 
       # A group is exempt if NamesrvOutage reports it, or if it has no topic of an application.
+      - record: group:namesrv_master_missing:seconds
+        expr: |-
+          time() - min without (severity, cause, meaning, advice, command) (
+            rocketmq_namesrv_problem_since_seconds{check="group_without_master",exempt=""})
+
+      # The first line reports the oldest group. With metricsPerBroker=true, the second part notifies again for later groups.
+      # The third part bridges a restart of the server, which waits a minute for lost brokers before it reports them again.
       - alert: NamesrvMasterMissing
         expr: |-
-          rocketmq_namesrv_check_findings{check="group_without_master"} > 0
-            and on (instance, check) time() - rocketmq_namesrv_problem_since_seconds{exempt=""} >= 300
+          rocketmq_namesrv_check_findings > 0 and on (instance, check) group:namesrv_master_missing:seconds >= 300
+          or rocketmq_namesrv_check_findings > ignoring (object) group_right () 0 * (
+            group:namesrv_master_missing:seconds >= 300
+              < on (instance) group_left () max by (instance) (group:namesrv_master_missing:seconds))
+          or max_over_time(rocketmq_namesrv_check_findings{check="group_without_master"}[5m])
+            and on (instance) (up == 0 or time() - rocketmq_namesrv_start_time_seconds < 100)
+            and on (instance) ALERTS{alertname="NamesrvMasterMissing",alertstate="firing"}
         labels:
           severity: critical
         annotations:

@@ -338,6 +338,42 @@ tests:
         exp_samples: [{value: 1}]
 
   # NamesrvMasterMissing
+  - name: a second group notifies again
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="group_without_master"}
+        values: 1 1 2+0x5
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master",object="b1",cause="One."}
+        values: 0+0x7
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master",object="b2",cause="Two."}
+        values: _ _ 120+0x5
+    promql_expr_test:
+      - eval_time: 6m
+        expr: count(ALERTS{alertname="NamesrvMasterMissing"})
+        exp_samples: [{value: 1}]
+    alert_rule_test:
+      - eval_time: 7m
+        alertname: NamesrvMasterMissing
+        exp_alerts:
+          - exp_labels: {instance: a, check: group_without_master, severity: critical}
+            exp_annotations: &both_groups {summary: "One (1 of 2 findings)", description: "One. Two.   Run mqnamesrv status on this server for all names and commands."}
+          - exp_labels: {instance: a, check: group_without_master, severity: critical, object: b2}
+            exp_annotations: *both_groups
+  - name: the alert outlasts a restart of the server
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",check="group_without_master"}
+        values: 1+0x5 0 0 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="group_without_master"}
+        values: 0+0x5 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a"}
+        values: 0+0x5 350+0x2
+    promql_expr_test:
+      - eval_time: 7m
+        expr: count(ALERTS{alertname="NamesrvMasterMissing"})
+        exp_samples: [{value: 1}]
+    alert_rule_test:
+      - {eval_time: 8m, alertname: NamesrvMasterMissing, exp_alerts: []}
   - name: a group has no master
     interval: 1m
     input_series:

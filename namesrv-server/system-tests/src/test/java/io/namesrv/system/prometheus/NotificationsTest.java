@@ -203,6 +203,9 @@ final class NotificationsTest {
         cluster.run(150);
         cluster.fail(Fault.SHUTDOWN, "b0");
         expectMasterMissingAfter(305, "b has no master");
+        cluster.dismissAt(1, "b");
+        cluster.dismissAt(2, "b");
+        cluster.run(45);
         alerts.verify(cluster, directory);
     }
 

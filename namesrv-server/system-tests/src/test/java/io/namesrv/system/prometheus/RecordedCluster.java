@@ -242,7 +242,11 @@ final class RecordedCluster implements AutoCloseable {
     }
 
     void dismiss(String group) {
-        running.forEach(server -> servers.get(server).internals().lostBrokers().dismiss(group, "operator"));
+        running.forEach(server -> dismissAt(server, group));
+    }
+
+    void dismissAt(int server, String group) {
+        servers.get(server).internals().lostBrokers().dismiss(group, "operator");
     }
 
     void stopServer(int server) throws IOException {

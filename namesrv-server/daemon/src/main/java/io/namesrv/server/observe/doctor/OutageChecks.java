@@ -55,7 +55,7 @@ public final class OutageChecks {
     /** Returns the outages that a check reports, without the silenced ones. */
     static List<Outage> reported(GroupStates states, NamesrvConfig config) {
         List<Outage> reported = new ArrayList<>();
-        for (CheckName check : EnumSet.range(CheckName.BROKER_REJECTED, CheckName.GROUP_WITHOUT_MASTER)) {
+        for (CheckName check : CheckName.values()) {
             var silences = new SilencedFindings(check, config.get(ConfigKeys.CHECKS_SILENCED));
             states.outages().stream()
                     .filter(outage -> checkOf(outage) == check

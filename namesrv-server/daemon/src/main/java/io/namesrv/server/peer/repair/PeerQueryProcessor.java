@@ -4,7 +4,6 @@ import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
-import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
@@ -109,20 +108,21 @@ public final class PeerQueryProcessor {
                 group.unresponsive().add(broker.brokerAddr());
             }
         }
-        lostBrokers
-                .listWithUncertain()
-                .forEach(lost -> addLoss(lost, groups.computeIfAbsent(lost.name(), this::withoutMembers)));
+        Set<LostBroker> masters = Set.copyOf(lostBrokers.missingMasters());
+        for (LostBroker lost : lostBrokers.all()) {
+            addLoss(lost, masters.contains(lost), groups.computeIfAbsent(lost.name(), this::withoutMembers));
+        }
         return RemotingCommand.success(RecordJson.encode(groups));
     }
 
-    private void addLoss(LostBroker lost, GroupActivity group) {
+    private void addLoss(LostBroker lost, boolean isMissingMaster, GroupActivity group) {
         long ageMillis = clocks.wall().millis() - lost.lastSeen().toEpochMilli();
         if (lost.outOfService()) {
             group.outOfServiceMillis().put(lost.address(), ageMillis);
         }
         if (lost.reason() == RemovalReason.UNREGISTERED) {
             group.shutDownMillis().put(lost.address(), ageMillis);
-        } else if (lost.id() == MasterAddress.ID && !lost.outOfService()) {
+        } else if (isMissingMaster && !lost.outOfService()) {
             group.failedMasters().add(lost.address());
         }
     }

@@ -32,8 +32,8 @@ final class StaleTopics {
 
     private static final int SYSTEM_TOPICS_MAX = 32;
 
-    /** The default of {@code splitRegistrationSize}. Each part of a table but the last has this many topics. */
-    private static final int PART_SIZE = 800;
+    /** A registration with a round number of topics is probably a part: {@code splitRegistrationSize} is 800 by default. */
+    private static final int ROUND_SIZE = 100;
 
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
@@ -72,7 +72,7 @@ final class StaleTopics {
                     .filter(topic -> !topics.contains(topic))
                     .toList();
             seemsWhole = returned
-                    && topics.size() != PART_SIZE
+                    && topics.size() % ROUND_SIZE != 0
                     && (newStore || systemTopicsOf(group, omitted).isEmpty());
             suspect(omitted, now + (seemsWhole ? RETURN_MILLIS : CONFIRMATION_MILLIS));
         } else {

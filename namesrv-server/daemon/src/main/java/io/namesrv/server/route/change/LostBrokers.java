@@ -117,7 +117,7 @@ public final class LostBrokers {
     /** The members according to the events. Unlike the tables, this set knows the members before a restart. */
     private final Set<MemberKey> members = new HashSet<>();
 
-    /** When the first member of each new group has registered, by its address. An entry ends with that member. */
+    /** When the first member of each new group has registered, by its address. A removal there ends the entry. */
     private final Map<String, Instant> newGroups = new HashMap<>();
 
     /** The names, as {@code GROUP/ID}, that a registration is taking over from a member that was not lost. */
@@ -267,9 +267,10 @@ public final class LostBrokers {
             return;
         }
         Loss previous = losses.remove(member);
-        LostBroker broker = previous != null && previous.isDemotion()
+        boolean wasDemoted = previous != null && previous.isDemotion();
+        LostBroker broker = previous != null && wasDemoted && !previous.dismissed
                 ? previous.broker.because(reason, event.at())
-                : describe(member, id, reason, event);
+                : describe(member, wasDemoted ? MasterAddress.ID : id, reason, event);
         Loss loss = new Loss(broker, event);
         // A new group can take the address of a dead broker before that broker is evicted.
         loss.replaced = newGroupAt != null
@@ -324,17 +325,14 @@ public final class LostBrokers {
         return current().stream().map(loss -> loss.broker).toList();
     }
 
-    /** Like {@link #list}, but includes the brokers that still have time to register, and is not sorted. */
-    public synchronized List<LostBroker> listWithUncertain() {
-        return recent().filter(loss -> !loss.replaced).map(loss -> loss.broker).toList();
+    /** Returns the dismissed and the uncertain losses too. A peer needs them for as long as it misses these brokers. */
+    public synchronized List<LostBroker> all() {
+        return losses.values().stream().map(loss -> loss.broker).toList();
     }
 
-    /** Returns the lost master of a group, unless another member has become the master. */
-    synchronized Optional<LostBroker> missingMasterOf(String group) {
-        return recent().filter(
-                        loss -> loss.isMissingMaster() && loss.broker.name().equals(group))
-                .map(loss -> loss.broker)
-                .findFirst();
+    /** Returns the lost masters that have no successor, including those that still have time to register. */
+    public synchronized List<LostBroker> missingMasters() {
+        return recent().filter(Loss::isMissingMaster).map(loss -> loss.broker).toList();
     }
 
     /** Returns the removal events of {@link #list}. */

@@ -33,11 +33,17 @@ public final class PlannedWork {
         eventLog.addListener(EventType.PERM_WIPED, this::onDrain);
     }
 
-    /** While the master is lost, the result is that of the time of its loss. */
-    public boolean isOutOfService(String group) {
-        return lost.missingMasterOf(group)
+    /**
+     * Returns whether a group is out of service. While its master is lost, the result is that of the time of the loss.
+     *
+     * @param wasDrained whether the change that the caller describes has ended a drain
+     */
+    public boolean isOutOfService(String group, boolean wasDrained) {
+        return lost.missingMasters().stream()
+                .filter(master -> master.name().equals(group))
+                .findFirst()
                 .map(LostBroker::outOfService)
-                .orElseGet(() -> !failedInService.contains(group) && !routes.isInService(group));
+                .orElseGet(() -> !failedInService.contains(group) && (wasDrained || !routes.isInService(group)));
     }
 
     /** Records that the master of a group in service does not respond. */

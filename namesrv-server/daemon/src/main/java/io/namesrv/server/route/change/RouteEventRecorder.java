@@ -162,7 +162,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 event = event.because(RemovalReason.DEMOTED.label());
             }
             boolean outOfService = event.reason() != null
-                    && (plannedWork.isOutOfService(broker.brokerName()) || endsDrainOf(broker.brokerName()));
+                    && plannedWork.isOutOfService(broker.brokerName(), endsDrainOf(broker.brokerName()));
             Instant lastSeen = event.kind() == EventType.BROKER_EVICTED
                     ? eventLog.now().minusMillis(broker.silentMillis(clock.millis()))
                     : null;

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 final class Expressions {
     /** The parts of an expression that contain no metric names: strings, label lists, ranges and offsets. */
     private static final Pattern OTHER_PARTS = Pattern.compile(
-            "\"[^\"]*\"|\\{[^}]*}|\\[[^]]*]|\\b(?:by|without|on|ignoring|group_left) \\([^)]*\\)|\\boffset \\w+");
+            "\"[^\"]*\"|\\{[^}]*}|\\[[^]]*]|\\b(?:by|without|on|ignoring|group_left|group_right) \\([^)]*\\)|\\boffset \\w+");
 
     /** A name that is no function call. */
     private static final Pattern NAME = Pattern.compile("\\b[a-z_][a-z0-9_]*\\b(?! *\\()");

@@ -324,7 +324,7 @@ class RemovalHistoryTest {
         routes.restore(snapshot, 120_000);
 
         assertThat(Stream.of("drained", "sticky", "unused", "working", "frozen")
-                        .filter(history.plannedWork()::isOutOfService))
+                        .filter(group -> history.plannedWork().isOutOfService(group, false)))
                 .containsExactly("drained", "sticky", "unused");
     }
 

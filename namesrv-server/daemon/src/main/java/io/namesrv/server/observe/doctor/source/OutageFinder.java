@@ -208,7 +208,7 @@ public final class OutageFinder {
     }
 
     private boolean isOutOfService(BrokerIdentity broker) {
-        return sources.removals().plannedWork().isOutOfService(broker.brokerName());
+        return sources.removals().plannedWork().isOutOfService(broker.brokerName(), false);
     }
 
     /** Adds a shutdown or a drain that only peers have seen, because the broker did not reach this server. */
