@@ -7,45 +7,12 @@ import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import java.time.Clock;
 
 /** Describes the phase of the server between startup and shutdown. */
-public final class ServerPhase {
-    private final ReadinessState state;
-    private final RouteSnapshotManager snapshots;
-    private final StartupGate startupGate;
-    private final PeerReadiness peers;
-    private final Clock clock;
-
-    public ServerPhase(
-            ReadinessState state,
-            RouteSnapshotManager snapshots,
-            StartupGate startupGate,
-            PeerReadiness peers,
-            Clock clock) {
-        this.state = state;
-        this.snapshots = snapshots;
-        this.startupGate = startupGate;
-        this.peers = peers;
-        this.clock = clock;
-    }
-
-    public ReadinessState state() {
-        return state;
-    }
-
-    public RouteSnapshotManager snapshots() {
-        return snapshots;
-    }
-
-    public StartupGate startupGate() {
-        return startupGate;
-    }
-
-    public PeerReadiness peers() {
-        return peers;
-    }
-
-    public Clock clock() {
-        return clock;
-    }
+public record ServerPhase(
+        ReadinessState state,
+        RouteSnapshotManager snapshots,
+        StartupGate startupGate,
+        PeerReadiness peers,
+        Clock clock) {
 
     /**
      * Returns whether the server is ready and accepts route queries. Until the server is ready, its route tables can be
