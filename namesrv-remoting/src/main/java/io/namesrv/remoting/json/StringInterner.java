@@ -14,15 +14,8 @@ public final class StringInterner {
     private static final int SLOTS = 512;
     private static final int MAX_LENGTH = 64;
 
-    private static final class Entry {
-        final byte[] intern;
-        final String text;
-
-        Entry(byte[] ascii, String text) {
-            this.intern = ascii;
-            this.text = text;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Entry(byte[] ascii, String text) {}
 
     private final @Nullable Entry[] slots = new @Nullable Entry[SLOTS];
 
@@ -30,7 +23,7 @@ public final class StringInterner {
     String intern(byte[] source, int start, int end) {
         int slot = slot(source, start, end);
         Entry entry = slots[slot];
-        if (entry != null && Arrays.equals(entry.intern, 0, entry.intern.length, source, start, end)) {
+        if (entry != null && Arrays.equals(entry.ascii, 0, entry.ascii.length, source, start, end)) {
             return entry.text;
         }
         String text = new String(source, start, end - start, StandardCharsets.ISO_8859_1);
