@@ -44,12 +44,7 @@ public record ServerInventories(
         Map<String, SortedMap<String, String>> orderConfs,
         List<Difference> missingData) {
 
-    /** Queries all servers in parallel and waits for their responses. */
-    public static ServerInventories query(List<ServerProbe> servers) {
-        return queryWithoutTopics(servers).withTopicLists();
-    }
-
-    /** Like {@link #query}, but omits the topic lists. */
+    /** Queries all servers in parallel and waits for their responses. Omits the topic lists. */
     public static ServerInventories queryWithoutTopics(List<ServerProbe> servers) {
         Map<String, ProbeFailure> unreachable = new LinkedHashMap<>();
         Map<String, ClusterInfo> clusters = queryAll(servers, ServerProbe::clusterInfo, unreachable);
