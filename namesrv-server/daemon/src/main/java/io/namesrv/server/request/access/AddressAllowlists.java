@@ -18,9 +18,6 @@ import java.util.Set;
  * @param admins the networks from which operators can make changes
  */
 public record AddressAllowlists(CidrSet clients, CidrSet brokers, CidrSet admins) {
-    /** Allows all requests from all addresses. */
-    public static final AddressAllowlists OPEN = new AddressAllowlists(CidrSet.NONE, CidrSet.NONE, CidrSet.NONE);
-
     boolean isOpen() {
         return clients.isEmpty() && brokers.isEmpty() && admins.isEmpty();
     }
