@@ -109,7 +109,7 @@ public final class AdminModule {
                 context.executors().all(),
                 new Fallbacks(state, config)::evaluate,
                 reloadedSources(config, tls));
-        sources = sources(peers.peers(), tls);
+        sources = sources(routeModule.repair().peers(), tls);
         outages = new OutageFinder(sources, context.dynamicConfig()::current, context.wallClock());
         ServerChecks serverChecks = new ServerChecks(health, tls, routeModule.watchers(), server::capacity);
         StandingChecks checks = new StandingChecks(sources, outages, serverChecks);

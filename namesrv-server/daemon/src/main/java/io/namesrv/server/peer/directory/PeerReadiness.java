@@ -20,10 +20,6 @@ public final class PeerReadiness {
         this.routes = routes;
     }
 
-    public PeerDirectory peers() {
-        return peers;
-    }
-
     public boolean isEnabled() {
         return peers.mayLoad();
     }
