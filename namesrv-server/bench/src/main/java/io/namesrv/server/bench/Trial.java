@@ -43,10 +43,6 @@ final class Trial implements Closeable {
         brokerRequests = new BrokerRequests(names, layout);
     }
 
-    private String server() {
-        return target.name();
-    }
-
     void recordStartTime(Duration startTime) {
         startMillis = startTime.toNanos() / 1e6;
     }
@@ -224,7 +220,8 @@ final class Trial implements Closeable {
         loop.runFor(timing.leadIn());
         double bytes = usage.heapBytes();
         if (Double.isNaN(bytes)) {
-            throw new IOException(server() + ": cannot read the heap (expected: a local Java process of this user)");
+            throw new IOException(
+                    target.name() + ": cannot read the heap (expected: a local Java process of this user)");
         }
         return bytes;
     }
@@ -293,7 +290,7 @@ final class Trial implements Closeable {
             long start = System.nanoTime();
             brokers.close();
             client.start(probe, PROBES_PER_SECOND);
-            loop.await(probe::allRemoved, server() + ": cluster " + names.cluster() + " is still registered");
+            loop.await(probe::allRemoved, target.name() + ": cluster " + names.cluster() + " is still registered");
             brokers = null;
             client.finish();
             return Duration.ofNanos(probe.removalNanos() - start);
