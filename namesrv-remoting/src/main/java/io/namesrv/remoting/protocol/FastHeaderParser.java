@@ -81,7 +81,7 @@ public final class FastHeaderParser implements RequestHeader {
         extFieldsAllowed = limits.jsonMaxDepth() >= 2;
     }
 
-    private static byte[] ascii(String text) {
+    static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -1,7 +1,8 @@
 package io.namesrv.remoting.protocol;
 
+import static io.namesrv.remoting.protocol.FastHeaderParser.ascii;
+
 import io.netty.buffer.ByteBuf;
-import java.nio.charset.StandardCharsets;
 
 /**
  * Encodes prepared responses as frames, with the same bytes as {@link FrameEncoder}. The most frequent header, a success
@@ -20,10 +21,6 @@ public final class PreparedResponseEncoder {
     public PreparedResponseEncoder(int version) {
         this.version = version;
         this.end = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":" + version + "}");
-    }
-
-    private static byte[] ascii(String text) {
-        return text.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Returns the maximum size in bytes of a response frame without its body and remark. */
