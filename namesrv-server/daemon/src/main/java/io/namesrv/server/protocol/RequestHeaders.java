@@ -48,8 +48,7 @@ public final class RequestHeaders {
         }
 
         public static BrokerIdentity of(BrokerLiveInfo broker) {
-            return new BrokerIdentity(
-                    broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr());
+            return of(broker.broker());
         }
 
         public static BrokerIdentity from(ExtFields fields) throws RemotingCommandException {
