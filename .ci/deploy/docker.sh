@@ -55,6 +55,13 @@ manual_builds_and_runs_the_image() {
     grep persisted /srv/namesrv/kvConfig.json
 }
 
+readme_publishes_the_console() {
+    eval "$(grep -A 1 '^docker run ' /share/README.md | sed 's/--rm/-d --name ns --no-healthcheck/')"
+    await_start ns
+    prints '<html' curl -sSf http://127.0.0.1:19876/
+    prints '"version"' curl -sSf -H 'Authorization: Bearer change-me' http://127.0.0.1:19876/api/v1/status
+}
+
 named_volumes_keep_the_data_of_a_random_uid_with_a_read_only_root() {
     options=(--user 1000620000 --read-only --tmpfs /tmp --cap-drop ALL
         -v settings:/home/rocketmq/namesrv -v routes:/home/rocketmq/.rocketmq_data -v logs:/home/rocketmq/logs)
@@ -124,7 +131,7 @@ compose_file_of_the_views_gives_the_host_its_own_addresses() {
 }
 
 export COMPOSE_HTTP_TIMEOUT=$patience
-for name in stand_in_images_are_imported manual_builds_and_runs_the_image \
+for name in stand_in_images_are_imported manual_builds_and_runs_the_image readme_publishes_the_console \
     named_volumes_keep_the_data_of_a_random_uid_with_a_read_only_root bind_mounts_get_the_data_within_a_memory_limit \
     compose_file_for_apaches_image_works compose_file_of_the_views_gives_the_host_its_own_addresses; do
     check docker $name
