@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the server keeps its routes while a volume or DNS hangs or fails. Needs {@code bindfs}. */
+@Tag("chaos")
 final class EnvironmentChaosIT {
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(20);
 

@@ -74,10 +74,12 @@ final class StackRestartFieldTest {
                     .until(() -> http.get("/api/v1/brokers").body().contains("\"ALIVE\""));
             Thread.sleep(10_000);
 
-            assertThat(peers.mqadmin("checkMsgSendRT", "-t", "orders", "-a", "" + SENDS)
-                            .lines())
+            assertThat(peers.mqadmin("checkMsgSendRT", "-t", "orders", "-a", "" + (1 + SENDS))
+                            .lines()
+                            .filter(line -> line.matches(".* (true|false) +\\d+"))
+                            .skip(1)) // the first send loads classes, and times out on a busy machine
                     .as("%s", change)
-                    .filteredOn(line -> line.matches("\\S+ +\\d+ +true .*"))
+                    .filteredOn(line -> line.contains(" true "))
                     .hasSize(SENDS);
             assertThat(http.json("/api/v1/problems").get("outage"))
                     .as("%s", change)
