@@ -48,6 +48,7 @@ find_java() {
 # Prints the class path: the jars of this project, then the libraries, then $CLASSPATH. The order must not depend on the
 # locale, because a class data archive is only valid for the class path that it was made with.
 class_path() (
+    # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
     set +f
     for jar in "$lib"/namesrv-*.jar; do
@@ -62,6 +63,7 @@ class_path() (
 # Checks whether the class data archive is complete and was made for these jars. The JVM crashes on a truncated archive, for
 # example after the disk was full. JDK 25 also accepts the archive of other jars, and then runs their classes.
 archive_fits() (
+    # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
     set +f
     [ "$(wc -c "$lib/namesrv.jsa" "$lib"/*.jar | sed 's/^ *//; $d')" = "$(cat "$lib/namesrv.jsa.length")" ] || return
@@ -306,6 +308,9 @@ if [ -z "$lib" ]; then
     warn "no namesrv-server jar in $install_dir/lib; run mqnamesrv, or mvn package in a checkout"
     exit 1
 fi
+# The locale C is always replaced, whichever character set the C library reports for it.
+# shellcheck disable=SC2031
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in C | POSIX) export LC_ALL=C.UTF-8 ;; esac
 use_working_locale
 # Keeps the C library from translating its error messages, because the manual quotes them.
 export LANGUAGE=C
