@@ -31,6 +31,12 @@ record Inspection(
     GroupStates states() {
         return layout.states();
     }
+    /** Returns the input of the same run with other topics. */
+    Inspection withTopics(ClusterLayout topics, Map<String, List<RemovedQueues>> lost) {
+        List<ClusterBalance> balances = ClusterBalance.allOf(topics);
+        return new Inspection(sources, topics, balances, lost, failedTogether, config, suggester, now);
+    }
+
     /** Marks a check as skipped if no broker is registered, as in the first seconds after a start. */
     void skipWithoutBrokers(Findings findings) {
         if (states().groups().isEmpty()) {

@@ -164,7 +164,7 @@ public final class Inspector implements AutoCloseable {
                 run.incidents().stream().map(Incident::summary).reduce((earlier, later) -> later);
         CheckReport report = new CheckReport(now, (System.nanoTime() - start) / 1_000_000, total, results, outage);
         incidents = run.incidents();
-        exemptGroups = run.exemptGroups();
+        exemptGroups = BrokerChecks.exemptFromAlert(run.inspection(), run.incidents());
         latest = Optional.of(report);
         return report;
     }

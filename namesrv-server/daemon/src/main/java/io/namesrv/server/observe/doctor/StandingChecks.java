@@ -63,13 +63,9 @@ public final class StandingChecks {
     /**
      * The results of one run, with the checks in the order of {@link CheckName}.
      *
-     * @param exemptGroups see {@link BrokerChecks#exemptFromAlert}
+     * @param inspection the input of the run, without its topics
      */
-    record Results(
-            Map<CheckName, CheckResult> checks,
-            List<Incident> incidents,
-            Set<String> failedTogether,
-            Set<String> exemptGroups) {}
+    record Results(Map<CheckName, CheckResult> checks, List<Incident> incidents, Inspection inspection) {}
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
@@ -145,15 +141,9 @@ public final class StandingChecks {
                 || !current.outages().equals(outages)
                 || (!current.input().equals(input) && !isTooEarly(current.at(), now, states))) {
             ClusterLayout layout = layoutOf(states);
-            Inspection inspection = new Inspection(
-                    sources,
-                    layout,
-                    ClusterBalance.allOf(layout),
-                    lostQueues(replaced),
-                    together,
-                    config,
-                    suggester,
-                    now);
+            List<ClusterBalance> clusters = ClusterBalance.allOf(layout);
+            Inspection inspection =
+                    new Inspection(sources, layout, clusters, lostQueues(replaced), together, config, suggester, now);
             Map<CheckName, CheckResult> ofTopics = runAll(topicChecks, inspection);
             current = new TopicResults(
                     input, outages, now, ofTopics, layout.states().queues(), unavailableTopics(ofTopics, inspection));
@@ -166,7 +156,7 @@ public final class StandingChecks {
         UnresponsiveMasters masters = UnresponsiveMasters.of(reported, groups.states(), suggester);
         List<Incident> incidents =
                 summarizer.summarize(failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states), now);
-        return new Results(results, incidents, together, BrokerChecks.exemptFromAlert(ofGroups, incidents));
+        return new Results(results, incidents, ofGroups);
     }
 
     /** Keeps a later drain from turning a reported failure into planned work. */
@@ -213,11 +203,8 @@ public final class StandingChecks {
     TopicVerdicts verdictsOf(String topic, NamesrvConfig config, Instant now) {
         Results run = run(config, now);
         Map<CheckName, CheckResult> results = run.checks();
-        GroupStates states = outageFinder
-                .states()
-                .withQueues(Objects.requireNonNull(topicResults).queues());
-        boolean isStatic = sources.routes().pickupTopicRouteData(topic, false).stream()
-                .anyMatch(route -> !route.topicQueueMappingByBroker().isEmpty());
+        GroupStates states =
+                outageFinder.states().withQueues(run.inspection().states().queues());
         String orderConf =
                 sources.namespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG).get(topic);
         List<RouteSnapshot.Topic> rows = sources.routes().topic(topic).stream()
@@ -226,20 +213,10 @@ public final class StandingChecks {
         ClusterLayout layout = new ClusterLayout(
                 states,
                 rows,
-                isStatic ? Set.of(topic) : Set.of(),
+                sources.isStatic(topic) ? Set.of(topic) : Set.of(),
                 orderConf == null ? Map.of() : Map.of(topic, orderConf));
         List<RemovedQueues> lost = sources.removals().lostQueues(topic);
-        CommandSuggester suggester = sources.servers().suggester();
-        Map<String, List<RemovedQueues>> lostQueues = lost.isEmpty() ? Map.of() : Map.of(topic, lost);
-        Inspection inspection = new Inspection(
-                sources,
-                layout,
-                ClusterBalance.allOf(layout),
-                lostQueues,
-                run.failedTogether(),
-                config,
-                suggester,
-                now);
+        Inspection inspection = run.inspection().withTopics(layout, lost.isEmpty() ? Map.of() : Map.of(topic, lost));
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
         return new TopicVerdicts(topic, inspection, results);
     }

@@ -430,15 +430,9 @@ final class TopicDiagnosis {
                 .toList();
     }
 
-    private boolean isStatic(String topic) {
-        return sources.removals().topics().wasStatic(topic)
-                || sources.routes().pickupTopicRouteData(topic, false).stream()
-                        .anyMatch(route -> !route.topicQueueMappingByBroker().isEmpty());
-    }
-
     /** Only a group in service gets a command, because a change of its topics can end a drain. Brokers reject system topics. */
     private List<String> create(String topic, QueueData queues, String group) {
-        if (isStatic(topic)) {
+        if (sources.isStatic(topic) || sources.removals().topics().wasStatic(topic)) {
             return List.of(); // updateTopic would create a plain topic of this name
         }
         return states.masterOf(group)
