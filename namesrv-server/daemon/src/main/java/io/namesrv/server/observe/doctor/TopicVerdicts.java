@@ -141,8 +141,7 @@ final class TopicVerdicts {
         relateLockouts(lockout -> lockout.host().equals(host));
         if (!AddressAllowlists.from(inspection.config()).allowsQueries(client)) {
             Phrase cause = Phrase.of("A client at {} gets no routes: its address is not in clientAllowCidrs.", host);
-            return failure(
-                    Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS, List.of()), List.of());
+            return failure(Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS, List.of()));
         }
         return judge(route);
     }
@@ -180,7 +179,13 @@ final class TopicVerdicts {
         sentences.add(Phrase.ofAdvice(advice));
         String severity =
                 verdict.severity().filter(Severity.ERROR.label()::equals).orElse(Severity.WARNING.label());
-        return new Verdict(verdict.ok(), Optional.of(severity), sentences, verdict.similar(), verdict.commands());
+        return new Verdict(
+                verdict.ok(),
+                Optional.of(severity),
+                sentences,
+                verdict.similar(),
+                verdict.commands(),
+                verdict.createdBySend());
     }
 
     /** Adds only the first lockouts, so that the findings about the topic itself stay visible. */
@@ -197,16 +202,13 @@ final class TopicVerdicts {
             return absent();
         } else if (diagnosis.isUnavailable(topic, queues, lost)) {
             related.keySet().removeAll(List.of(BROKER_SILENT, BROKER_LATE)); // the cause names them
-            return failure(
-                    Severity.ERROR,
-                    diagnosis.unavailable(new TruncatedNames(1, List.of(topic)), queues, lost),
-                    List.of());
+            return failure(Severity.ERROR, diagnosis.unavailable(new TruncatedNames(1, List.of(topic)), queues, lost));
         }
         for (var stale : inspection.sources().anomalies().staleTopics().entrySet()) {
             Optional<Finding> finding =
                     diagnosis.stale(stale.getKey(), Stream.of(topic).filter(stale.getValue()::contains));
             if (finding.isPresent()) {
-                return failure(Severity.ERROR, finding.get(), List.of());
+                return failure(Severity.ERROR, finding.get());
             }
         }
         for (String group : inspection.sources().anomalies().groupsOmitting(topic)) {
@@ -257,22 +259,23 @@ final class TopicVerdicts {
         if (reserved.isPresent() && lost.isEmpty()) {
             return reserved.get();
         } else if (!removed.isEmpty()) {
-            return failure(Severity.ERROR, diagnosis.removed(topic, removed), List.of());
+            return failure(Severity.ERROR, diagnosis.removed(topic, removed));
         }
         List<String> similar = SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
         Finding cause = diagnosis.unknown(topic, similar, related.isEmpty()).orAdvising(usualAdvice);
         if (ClientTopicRules.checkName(topic).isPresent()) {
-            return failure(Severity.ERROR, cause, similar);
+            return failure(Severity.ERROR, cause).forUnknownTopic(similar, Optional.empty());
         }
         boolean creatable = !diagnosis.autoCreators().isEmpty();
-        return failure(creatable ? Severity.WARNING : Severity.ERROR, cause, similar)
-                .withCreatedBySend(creatable);
+        return failure(creatable ? Severity.WARNING : Severity.ERROR, cause)
+                .forUnknownTopic(similar, Optional.of(creatable));
     }
 
-    private Verdict failure(Severity severity, Finding cause, List<String> similar) {
+    private Verdict failure(Severity severity, Finding cause) {
         List<Phrase> sentences = sentences(cause.phrase(), Optional.of(cause));
-        return new Verdict(false, Optional.of(severity.label()), sentences, similar, cause.commands());
+        return new Verdict(
+                false, Optional.of(severity.label()), sentences, List.of(), cause.commands(), Optional.empty());
     }
 
     private List<Phrase> sentences(Phrase first, Optional<Finding> advising) {
@@ -339,7 +342,8 @@ final class TopicVerdicts {
             severities.add(Severity.INFO);
         }
         List<String> commands = worst.map(Finding::commands).orElse(List.of());
-        return new Verdict(ok, severities.stream().findFirst().map(Severity::label), sentences, List.of(), commands);
+        Optional<String> severity = severities.stream().findFirst().map(Severity::label);
+        return new Verdict(ok, severity, sentences, List.of(), commands, Optional.empty());
     }
 
     /** Returns whether the route still sends producers to a group that accepts no messages. */

@@ -21,17 +21,9 @@ public record Verdict(
         List<String> commands,
         @RecordJson.Omit Optional<Boolean> createdBySend) {
 
-    public Verdict(
-            boolean ok,
-            Optional<String> severity,
-            List<Phrase> sentences,
-            List<String> similar,
-            List<String> commands) {
-        this(ok, severity, sentences, similar, commands, Optional.empty());
-    }
-
-    public Verdict withCreatedBySend(boolean created) {
-        return new Verdict(ok, severity, sentences, similar, commands, Optional.of(created));
+    /** Returns a copy with the details of a topic that does not exist. */
+    public Verdict forUnknownTopic(List<String> names, Optional<Boolean> created) {
+        return new Verdict(ok, severity, sentences, names, commands, created);
     }
 
     /** Returns the verdict while {@code needWaitForService} rejects all route queries. */
@@ -45,7 +37,8 @@ public record Verdict(
     }
 
     public static Verdict failure(Severity severity, Phrase sentence) {
-        return new Verdict(false, Optional.of(severity.label()), List.of(sentence), List.of(), List.of());
+        return new Verdict(
+                false, Optional.of(severity.label()), List.of(sentence), List.of(), List.of(), Optional.empty());
     }
 
     /** Returns whether the verdict is neither a success nor harmless. */
