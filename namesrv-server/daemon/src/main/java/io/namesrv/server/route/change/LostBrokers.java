@@ -85,8 +85,14 @@ public final class LostBrokers {
     private static final class Loss {
         final LostBroker broker;
         final Event event;
+
+        /** Whether the loss may have ended while this server was down. */
         boolean restored;
+
+        /** Whether another member has taken the ID. */
         boolean idTaken;
+
+        /** Whether an operator has dismissed the loss, or the master has returned as a slave after a shutdown. */
         boolean dismissed;
 
         /** Whether a new group has taken the address. */

@@ -34,7 +34,7 @@ public final class PlannedWork {
     }
 
     /**
-     * Returns whether a group is out of service. While its master is lost, the result is that of the time of the loss.
+     * Returns whether a group is out of service. If its master is lost, the state at the time of that loss counts.
      *
      * @param wasDrained whether the change that the caller describes has ended a drain
      */
