@@ -234,6 +234,9 @@ public final class DrainCommand extends ClusterCommand {
     private int checkAgain(BrokerDrain drain, List<String> groups) throws InterruptedException {
         Map<String, String> problems = drain.checkAgain(groups, progress());
         problems.forEach((server, problem) -> terminal().error(server + ": " + problem + ". Repeat the command."));
+        if (problems.isEmpty()) {
+            terminal().error("done: the drain is still in effect");
+        }
         return problems.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }
 
