@@ -23,6 +23,7 @@ import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.CommandLineArguments.UsageException;
 import io.namesrv.server.startup.LibraryPreloader;
 import io.namesrv.server.startup.PlannedCapacity;
+import io.namesrv.server.startup.PortCheck;
 import io.namesrv.server.startup.PreflightCheck;
 import io.namesrv.server.startup.ProcessExit;
 import io.namesrv.server.startup.StartupConsole;
@@ -150,7 +151,7 @@ public final class NamesrvStartup {
         try {
             ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
             LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
-            PreflightCheck.alreadyRunning(loaded.config())
+            PortCheck.alreadyRunning(loaded.config())
                     .ifPresent(message -> fail(new BindException(message), START_FAILED, List.of()));
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
             LoadedConfig fitted;
@@ -165,24 +166,19 @@ public final class NamesrvStartup {
                 fail(e, NOT_INITIALIZED, PreflightCheck.errors(file));
                 return;
             }
-            run(fitted, tlsOptions, tls, SerializeType.configured(ConfigLoader.systemProperties(), System.getenv()));
+            SerializeType serializeType = SerializeType.configured(ConfigLoader.systemProperties(), System.getenv());
+            try {
+                run(fitted, tlsOptions, tls, serializeType);
+            } catch (IOException e) {
+                fail(e, START_FAILED, PortCheck.listenPortErrors(fitted.config()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ConfigException e) {
             fail(e, exitCode(validate(file)), PreflightCheck.errors(file));
-        } catch (IOException e) {
-            fail(e, START_FAILED, listenPortErrors(file));
         } catch (RuntimeException e) {
             fail(e, START_FAILED, List.of());
         }
-    }
-
-    private static List<String> listenPortErrors(Optional<Path> file) {
-        return validate(file)
-                .loaded()
-                .map(LoadedConfig::config)
-                .map(PreflightCheck::listenPortErrors)
-                .orElse(List.of());
     }
 
     /**

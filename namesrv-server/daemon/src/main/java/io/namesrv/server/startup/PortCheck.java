@@ -36,7 +36,7 @@ import java.util.function.Consumer;
  * Opens the ports of the settings until {@link #close}, and finds out who uses a port that cannot be opened. Operators
  * usually check settings while the old name server is still running, so its ports are only warnings.
  */
-final class PortCheck implements AutoCloseable {
+public final class PortCheck implements AutoCloseable {
     static final int PID_FILE_MAX = 64;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
@@ -109,8 +109,15 @@ final class PortCheck implements AutoCloseable {
         }
     }
 
+    /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
+    public static List<String> listenPortErrors(NamesrvConfig config) {
+        String address = config.get(ConfigKeys.BIND_ADDRESS);
+        ConfigKey<Integer> port = ConfigKeys.LISTEN_PORT;
+        return otherAdminServer(port.name(), address, config.get(port)).stream().toList();
+    }
+
     /** Returns an error message if the admin server of a name server uses the port. */
-    static Optional<String> otherAdminServer(String key, String address, int port) {
+    private static Optional<String> otherAdminServer(String key, String address, int port) {
         return port != 0 && SocketErrors.isLocalAddress(address) && isAdminServer(HostPort.ofLocalServer(address, port))
                 ? Optional.of(
                         key + ": port " + port
@@ -131,11 +138,14 @@ final class PortCheck implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Returns the process in {@code pidFile} if it occupies {@code listenPort}. */
-    static Optional<ProcessHandle> runningServer(NamesrvConfig config) {
+    /** Returns the message for a second start; empty unless the process in {@code pidFile} occupies {@code listenPort}. */
+    public static Optional<String> alreadyRunning(NamesrvConfig config) {
         String address = config.get(ConfigKeys.BIND_ADDRESS);
         int port = config.get(ConfigKeys.LISTEN_PORT);
-        return processOnPort(config, port).filter(process -> isInUse(address, port));
+        return processOnPort(config, port)
+                .filter(process -> isInUse(address, port))
+                .map(process -> "the name server is already running as process " + process.pid()
+                        + " (to stop it, run: mqshutdown namesrv)");
     }
 
     private static boolean isInUse(String address, int port) {

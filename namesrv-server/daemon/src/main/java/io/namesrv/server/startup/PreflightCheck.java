@@ -6,7 +6,6 @@ import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.admin.AdminService;
 import io.namesrv.server.config.ConfigException;
-import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
@@ -55,21 +54,6 @@ public final class PreflightCheck {
     public static List<String> errors(Optional<Path> configFile) {
         return errors(check(ConfigLoader.systemProperties(), System.getenv(), configFile)
                 .findings());
-    }
-
-    /** Returns the message for a second start; empty unless a server with these settings is running. */
-    public static Optional<String> alreadyRunning(NamesrvConfig config) {
-        return PortCheck.runningServer(config)
-                .map(process -> "the name server is already running as process " + process.pid()
-                        + " (to stop it, run: mqshutdown namesrv)");
-    }
-
-    /** Returns why {@code listenPort} cannot be opened, if the cause is the admin server of another name server. */
-    public static List<String> listenPortErrors(NamesrvConfig config) {
-        String address = config.get(ConfigKeys.BIND_ADDRESS);
-        ConfigKey<Integer> port = ConfigKeys.LISTEN_PORT;
-        return PortCheck.otherAdminServer(port.name(), address, config.get(port)).stream()
-                .toList();
     }
 
     /** Returns the texts of the errors among the findings. */
