@@ -41,13 +41,12 @@ public final class ServerMetrics {
 
     public static void registerProcess(NamesrvMetrics metrics, HealthChecks health, long startMillis) {
         ExpiredBrokerScanner scanner = health.scanner();
-        Map<String, String> build = BuildInfo.properties();
         Info.builder()
                 .name(PREFIX + "build_info")
                 .help("Version and commit of the server, and its Java version")
                 .labelNames("version", "commit", "java")
                 .register(metrics.registry())
-                .addLabelValues(build.get("version"), build.get("commit"), build.get("java"));
+                .addLabelValues(BuildInfo.VERSION, BuildInfo.COMMIT, BuildInfo.JAVA_VERSION);
 
         metrics.gauge("up", "Always 1", () -> 1);
         metrics.gauge("start_time_seconds", "Unix time of the start", () -> startMillis / MILLIS_PER_SECOND);

@@ -130,13 +130,12 @@ public final class StatusReport {
     }
 
     public About about() {
-        Map<String, String> build = BuildInfo.properties();
         Optional<Version> netty = Version.identify().values().stream().findFirst();
         return new About(
                 "namesrv",
-                build.getOrDefault("version", ""),
-                build.getOrDefault("commit", ""),
-                build.getOrDefault("java", ""),
+                BuildInfo.VERSION,
+                BuildInfo.COMMIT,
+                BuildInfo.JAVA_VERSION,
                 netty.map(Version::artifactVersion).orElse("unknown"),
                 config.get(ConfigKeys.PROTOCOL_VERSION),
                 startedAt,
@@ -167,7 +166,7 @@ public final class StatusReport {
         ReadinessState.Stage stage = phase.stage();
         RouteTableStats stats = routeTableStats.get();
         return new Status(
-                BuildInfo.properties().getOrDefault("version", ""),
+                BuildInfo.VERSION,
                 host,
                 phase.state().port(),
                 stage == ReadinessState.Stage.READY,
