@@ -3,13 +3,13 @@ package io.namesrv.server.observe.usage;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
-import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.peer.directory.NameServerList;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -98,14 +98,11 @@ public final class ClusterUsage {
 
     /** Returns at least the first {@code limit} clients of a topic. */
     public CompletableFuture<Clients> clients(String topic, long limit) {
-        Map<String, String> fields = Map.of(
-                UsageProcessor.FIELD,
-                UsageProcessor.CLIENTS,
-                UsageProcessor.TOPIC,
-                topic,
-                UsageProcessor.LIMIT,
-                Long.toString(limit));
-        return CompletableFuture.supplyAsync(() -> collectClients(fields), threads);
+        RemotingCommand request = PeerQuery.CLIENTS_OF_TOPIC
+                .request()
+                .withExtField(UsageProcessor.TOPIC, topic)
+                .withExtField(UsageProcessor.LIMIT, Long.toString(limit));
+        return CompletableFuture.supplyAsync(() -> collectClients(request), threads);
     }
 
     /**
@@ -133,17 +130,13 @@ public final class ClusterUsage {
         return Duration.between(time, clock.instant()).abs().toMinutes() < 1;
     }
 
-    private Clients collectClients(Map<String, String> fields) {
+    private Clients collectClients(RemotingCommand request) {
         Instant start = clock.instant();
         Map<String, UsageProcessor.Rows> rows = new LinkedHashMap<>();
-        Coverage coverage = collect(
-                fields,
-                (server, body) -> rows.put(
-                        server,
-                        RecordJson.read(
-                                RecordJson.parse(new String(body, StandardCharsets.UTF_8))
-                                        .orElseThrow(),
-                                UsageProcessor.Rows.class)));
+        Coverage coverage = collect(request, (server, body) -> {
+            String json = new String(body, StandardCharsets.UTF_8);
+            rows.put(server, RecordJson.read(RecordJson.parse(json).orElseThrow(), UsageProcessor.Rows.class));
+        });
         List<Client> clients = new ArrayList<>();
         rows.forEach((server, part) -> part.items()
                 .forEach(client -> clients.add(new Client(
@@ -162,19 +155,16 @@ public final class ClusterUsage {
 
     /** Returns the topics that clients have queried at any server since its start. */
     public CompletableFuture<Asked> askedTopics() {
+        return CompletableFuture.supplyAsync(this::collectTopics, threads);
+    }
+
+    private Asked collectTopics() {
         AskedTopics topics = new AskedTopics();
-        return CompletableFuture.supplyAsync(
-                () -> {
-                    Coverage coverage = collect(
-                            Map.of(UsageProcessor.FIELD, UsageProcessor.TOPICS), (server, body) -> topics.addAll(body));
-                    Asked asked = new Asked(
-                            topics,
-                            new Coverage(coverage.complete() && topics.isComplete(), coverage.servers()),
-                            clock.instant());
-                    latest = asked;
-                    return asked;
-                },
-                threads);
+        Coverage coverage = collect(PeerQuery.USED_TOPICS.request(), (server, body) -> topics.addAll(body));
+        boolean complete = coverage.complete() && topics.isComplete();
+        Asked asked = new Asked(topics, new Coverage(complete, coverage.servers()), clock.instant());
+        latest = asked;
+        return asked;
     }
 
     /** Like {@link #askedTopics}, but reuses a result of the last minute. For the further pages of a list. */
@@ -184,10 +174,9 @@ public final class ClusterUsage {
     }
 
     /** Sends a request to all servers, and passes the address and the response body of each covered server on. */
-    private Coverage collect(Map<String, String> fields, BiConsumer<String, byte[]> reader) {
+    private Coverage collect(RemotingCommand request, BiConsumer<String, byte[]> reader) {
         Instant start = clock.instant();
-        Map<String, CompletableFuture<RemotingCommand>> responses =
-                queryAll(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, fields));
+        Map<String, CompletableFuture<RemotingCommand>> responses = queryAll(request);
         List<Server> servers = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         responses.forEach((address, pending) -> {

@@ -14,14 +14,8 @@ import java.util.List;
  * they need the permission of an operator. Other name servers ignore the field and respond with their settings.
  */
 public final class UsageProcessor {
-    /** The field that selects {@link #CLIENTS} or {@link #TOPICS}. In a response, it contains the ID of the records. */
+    /** In a request, this field selects the {@link PeerQuery}. In a response, it contains the ID of the records. */
     static final String FIELD = PeerQuery.USAGE_FIELD;
-
-    /** Requests the first {@link #LIMIT} clients of {@link #TOPIC}. */
-    static final String CLIENTS = PeerQuery.CLIENTS_OF_TOPIC.value();
-
-    /** Requests the {@link AskedTopics}. */
-    static final String TOPICS = PeerQuery.USED_TOPICS.value();
 
     static final String TOPIC = "topic";
     static final String LIMIT = "limit";
@@ -40,7 +34,7 @@ public final class UsageProcessor {
     }
 
     public RemotingCommand respond(ExtFields fields) throws RemotingCommandException {
-        if (fields.required(FIELD).equals(TOPICS)) {
+        if (fields.required(FIELD).equals(PeerQuery.USED_TOPICS.value())) {
             AskedTopics asked = usage.askedTopics();
             return response(asked.encode(), asked.isComplete());
         }
