@@ -10,10 +10,8 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -32,7 +30,7 @@ public final class DynamicConfig implements AutoCloseable {
      * The settings that are protected even if {@code configBlackList} does not contain them. RocketMQ 5.x protects the
      * same settings.
      */
-    private static final List<ConfigKey<?>> ALWAYS_PROTECTED = List.of(
+    static final List<ConfigKey<?>> ALWAYS_PROTECTED = List.of(
             ConfigKeys.CONFIG_BLACK_LIST,
             ConfigKeys.CONFIG_STORE_PATH,
             ConfigKeys.KV_CONFIG_PATH,
@@ -47,7 +45,6 @@ public final class DynamicConfig implements AutoCloseable {
 
     private final DataFileLock lock;
     private final Path file;
-    private final Set<String> blackList;
     private final NamesrvConfig startupValues;
     private final Listeners<Listener> listeners = new Listeners<>();
     private volatile NamesrvConfig current;
@@ -57,8 +54,6 @@ public final class DynamicConfig implements AutoCloseable {
         this.startupValues = loaded.config();
         this.file = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
         this.lock = DataFileLock.ofUnlocked(file, "configStorePath", "settings cannot be changed");
-
-        this.blackList = blackList(loaded.config().get(ConfigKeys.CONFIG_BLACK_LIST));
     }
 
     public void addListener(Listener listener) {
@@ -107,7 +102,7 @@ public final class DynamicConfig implements AutoCloseable {
 
     /** Like {@link #update(byte[])}, but the keys and values are already parsed. */
     public synchronized SortedMap<String, String> update(SortedMap<String, String> requested) throws ConfigException {
-        if (requested.keySet().stream().anyMatch(blackList::contains)) {
+        if (requested.keySet().stream().anyMatch(this::isBlackListed)) {
             throw new Forbidden(IN_BLACK_LIST);
         }
         for (String name : requested.keySet()) {
@@ -167,13 +162,9 @@ public final class DynamicConfig implements AutoCloseable {
         lock.close();
     }
 
-    /**
-     * Returns the names in {@code configBlackList} and the names of the settings that are always protected. The names
-     * are case-sensitive, as in RocketMQ 5.x.
-     */
-    static Set<String> blackList(Set<String> configured) {
-        Set<String> names = new HashSet<>(configured);
-        ALWAYS_PROTECTED.forEach(key -> names.add(key.name()));
-        return Set.copyOf(names);
+    /** The names are case-sensitive, as in RocketMQ 5.x. */
+    private boolean isBlackListed(String name) {
+        return get(ConfigKeys.CONFIG_BLACK_LIST).contains(name)
+                || ALWAYS_PROTECTED.stream().anyMatch(key -> key.name().equals(name));
     }
 }

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.BeforeEach;
@@ -125,7 +124,7 @@ class DynamicConfigTest {
     @Test
     void key_that_is_only_read_at_startup_is_rejected() {
         for (ConfigKey<?> key : ConfigKeys.ALL) {
-            if (!key.isUpdatable() && !DynamicConfig.blackList(Set.of()).contains(key.name())) {
+            if (!key.isUpdatable() && !DynamicConfig.ALWAYS_PROTECTED.contains(key)) {
                 assertRejected(
                         new Forbidden(
                                 key.name()
