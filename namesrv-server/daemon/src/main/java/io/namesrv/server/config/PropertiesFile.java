@@ -10,25 +10,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The content of a properties file with settings, written by an operator or by run-time changes. */
-record PropertiesFile(TextFile source, Map<String, String> values) {
-    static final PropertiesFile EMPTY = new PropertiesFile(TextFile.decode(new byte[0]), Map.of());
+/**
+ * The content of a properties file with settings, written by an operator or by run-time changes.
+ *
+ * @param entries the entries in the order of the file, for messages that name a line
+ */
+record PropertiesFile(TextFile source, Map<String, String> values, List<PropertiesEditor.Entry> entries) {
+    static final PropertiesFile EMPTY = new PropertiesFile(TextFile.decode(new byte[0]), Map.of(), List.of());
 
     /** The maximum size of a file with settings, so that a wrong file does not fill the memory. */
     private static final int MAX_BYTES = 1 << 20;
 
     static PropertiesFile parse(byte[] bytes) throws BadContentException {
         TextFile source = TextFile.decode(bytes);
-        return new PropertiesFile(source, PropertiesEditor.parse(source.text()));
-    }
-
-    /** Returns the entries in the order of the file, for messages that name a line. */
-    List<PropertiesEditor.Entry> entries() {
-        try {
-            return PropertiesEditor.entries(source.text());
-        } catch (BadContentException e) {
-            throw new IllegalStateException("text was valid before", e);
-        }
+        return new PropertiesFile(
+                source, PropertiesEditor.parse(source.text()), PropertiesEditor.entries(source.text()));
     }
 
     /**
