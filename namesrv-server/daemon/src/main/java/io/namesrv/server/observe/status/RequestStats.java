@@ -8,7 +8,6 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
-import io.namesrv.server.config.NamesrvConfig;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -75,19 +74,14 @@ public final class RequestStats implements RequestObserver {
     private final LongAdder cacheHits = new LongAdder();
     private final LongAdder cacheMisses = new LongAdder();
     private final ConcurrentMap<Integer, LongAdder> unsupported = new ConcurrentHashMap<>();
-    private volatile long slowMillis;
+    private final DynamicConfig config;
 
     public RequestStats(DynamicConfig config, List<RequestExecutor> executors) {
-        applySettings(config.current());
-        config.addListener((before, after) -> applySettings(after));
+        this.config = config;
         for (RequestExecutor executor : executors) {
             lanes.put(executor.name(), new Lane(executor, new LatencyHistogram(), new LongAdder()));
         }
         counter(RequestCode.REGISTER_BROKER, ResponseCode.SUCCESS); // so that the type PUT exists from the start
-    }
-
-    private void applySettings(NamesrvConfig config) {
-        slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
     }
 
     /** Returns an executor that {@linkplain RequestExecutor#handOver hands tasks over} and records how long they wait. */
@@ -169,6 +163,7 @@ public final class RequestStats implements RequestObserver {
     }
 
     private boolean isSlow(long nanos) {
+        long slowMillis = config.get(ConfigKeys.SLOW_REQUEST_MILLIS).toMillis();
         return slowMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nanos) >= slowMillis;
     }
 
