@@ -45,12 +45,13 @@ public final class ImpactAnalysis {
     /** The queues of a topic that clients can use, and whether a master has any of the readable ones. */
     private record Capacity(long writable, long readable, boolean readableOnMaster) {}
 
-    private record Losses(
-            List<Placement> unwritable,
-            List<Placement> unreadable,
-            List<Placement> reduced,
-            List<Placement> slaveOnly,
-            Map<String, List<Placement>> unwritableByZone) {}
+    private static final class Losses {
+        final List<Placement> unwritable = new ArrayList<>();
+        final List<Placement> unreadable = new ArrayList<>();
+        final List<Placement> reduced = new ArrayList<>();
+        final List<Placement> slaveOnly = new ArrayList<>();
+        final Map<String, List<Placement>> unwritableByZone = new TreeMap<>(ZoneNames.ORDER);
+    }
 
     private static final GroupChange REMOVED = new GroupChange(Members.NONE, Members.NONE, false, "");
 
@@ -109,23 +110,18 @@ public final class ImpactAnalysis {
 
     /** Calculates the impact, with at most {@code limit} names in each list of losses. */
     public Impact run(int limit) {
-        Losses losses = new Losses(
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new TreeMap<>(ZoneNames.ORDER));
+        Losses losses = new Losses();
         layout.placements().forEach(placement -> addLosses(placement, losses));
-        TruncatedNames unwritable = topicsOf(losses.unwritable(), limit);
-        TruncatedNames unreadable = topicsOf(losses.unreadable(), limit);
-        TruncatedNames reduced = topicsOf(losses.reduced(), limit);
+        TruncatedNames unwritable = topicsOf(losses.unwritable, limit);
+        TruncatedNames unreadable = topicsOf(losses.unreadable, limit);
+        TruncatedNames reduced = topicsOf(losses.reduced, limit);
         TruncatedNames orderConfs =
                 TruncatedNames.of(layout.pinned().keySet().stream().filter(this::hasAffectedOrderConf), limit);
         TruncatedNames masterless = TruncatedNames.of(groups.keySet().stream().filter(this::losesOnlyMaster), limit);
         TruncatedNames slaveless = TruncatedNames.of(slavelessGroups.stream(), limit);
         TruncatedNames minority = TruncatedNames.of(minorityGroups.stream(), limit);
-        TruncatedNames slaveOnly = topicsOf(losses.slaveOnly(), limit);
-        List<Impact.ZoneLoss> zoneMode = losses.unwritableByZone().entrySet().stream()
+        TruncatedNames slaveOnly = topicsOf(losses.slaveOnly, limit);
+        List<Impact.ZoneLoss> zoneMode = losses.unwritableByZone.entrySet().stream()
                 .map(zone -> new Impact.ZoneLoss(zone.getKey(), topicsOf(zone.getValue(), limit)))
                 .toList();
         boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
@@ -180,21 +176,21 @@ public final class ImpactAnalysis {
         Capacity before = capacity(placement.queues(), ordered, GroupChange::before);
         Capacity after = capacity(placement.queues(), ordered, GroupChange::after);
         if (before.readableOnMaster() && !after.readableOnMaster() && after.readable() > 0) {
-            losses.slaveOnly().add(placement);
+            losses.slaveOnly.add(placement);
         }
         boolean losesWrites = before.writable() > 0 && after.writable() == 0;
         boolean losesReads = before.readable() > 0 && after.readable() == 0;
         boolean losesMost = 2 * after.writable() < before.writable() || 2 * after.readable() < before.readable();
         if (losesWrites) {
-            losses.unwritable().add(placement);
+            losses.unwritable.add(placement);
         } else {
             addZoneLosses(placement, ordered, losses);
         }
         if (losesReads) {
-            losses.unreadable().add(placement);
+            losses.unreadable.add(placement);
         }
         if (losesMost && !losesWrites && !losesReads) {
-            losses.reduced().add(placement);
+            losses.reduced.add(placement);
         }
     }
 
@@ -211,7 +207,7 @@ public final class ImpactAnalysis {
             if (isAffected(queues)
                     && capacity(queues, ordered, GroupChange::before).writable() > 0
                     && capacity(queues, ordered, GroupChange::after).writable() == 0) {
-                losses.unwritableByZone()
+                losses.unwritableByZone
                         .computeIfAbsent(zone, first -> new ArrayList<>())
                         .add(placement);
             }
