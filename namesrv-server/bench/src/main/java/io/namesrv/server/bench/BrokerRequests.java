@@ -3,9 +3,7 @@ package io.namesrv.server.bench;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.remoting.protocol.ResponseCode;
 import io.netty.buffer.Unpooled;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,13 +16,6 @@ final class BrokerRequests {
         UNCHANGED,
         CHANGED,
         CHANGED_COMPRESSED
-    }
-
-    private interface SuccessfulRequests extends Requests {
-        @Override
-        default void check(int broker, FrameReader response) throws IOException {
-            response.expectCode(ResponseCode.SUCCESS);
-        }
     }
 
     private final Names names;
@@ -48,7 +39,7 @@ final class BrokerRequests {
         List<RegistrationBody> shared = layout.brokersPerTopic() == layout.brokers()
                 ? List.of(body(0, 0, compressed), body(0, 1, compressed))
                 : List.of();
-        return (SuccessfulRequests) (connection, opaque) -> {
+        return (connection, opaque) -> {
             int broker = connection.index();
             int revision = content == Content.UNCHANGED ? revisions[broker] : 1 - revisions[broker];
             revisions[broker] = revision;
@@ -67,7 +58,7 @@ final class BrokerRequests {
                 .mapToObj(broker ->
                         new RegistrationBody(names::topic, topicsInHashOrder(broker), revisions[broker], false))
                 .toList();
-        return (SuccessfulRequests) (connection, opaque) -> {
+        return (connection, opaque) -> {
             int broker = connection.index();
             RegistrationBody body = bodies.get(broker).withMappingTime(connection.sent());
             connection.write(broker(broker).registrationHeader(body, false).withOpaque(opaque), body.content());
@@ -87,7 +78,7 @@ final class BrokerRequests {
     }
 
     Requests heartbeats() {
-        return (SuccessfulRequests) (connection, opaque) -> {
+        return (connection, opaque) -> {
             int broker = connection.index();
             connection.write(
                     broker(broker).request(RequestCode.QUERY_DATA_VERSION).withOpaque(opaque),

@@ -2,6 +2,7 @@ package io.namesrv.server.bench;
 
 import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.ResponseCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -15,8 +16,10 @@ interface Requests {
     /** Writes the next request. Returns the number of its topic or broker, which is later passed to {@link #check}. */
     int write(LoadConnection connection, int opaque);
 
-    /** Throws an exception if the response is wrong. */
-    void check(int subject, FrameReader response) throws IOException;
+    /** Throws an exception if the response is wrong. By default, any successful response is correct. */
+    default void check(int subject, FrameReader response) throws IOException {
+        response.expectCode(ResponseCode.SUCCESS);
+    }
 
     /** Returns the frame of a request. */
     static byte[] encode(RemotingCommand request) {
