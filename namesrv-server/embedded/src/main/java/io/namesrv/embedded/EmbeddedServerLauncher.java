@@ -55,37 +55,22 @@ final class EmbeddedServerLauncher implements AutoCloseable {
             false,
             TlsOptions.Identity.NONE);
 
-    private final Map<String, String> properties;
+    private final Map<String, String> properties = new HashMap<>();
     private final Path home;
 
-    private EmbeddedServerLauncher(Map<String, String> properties, Path home) {
-        this.properties = properties;
-        this.home = home;
+    /** Creates the temporary home directory. */
+    EmbeddedServerLauncher() throws IOException {
+        home = Files.createTempDirectory("namesrv");
+        properties.put("user.home", home.toString());
+        properties.put("rocketmq.home.dir", home.toString());
     }
 
     /**
-     * Creates the temporary home directory and checks the settings.
+     * Writes the settings to a file and not to system properties, so that tests can change them at run time.
      *
      * @throws IllegalArgumentException if a setting is unknown or has an invalid value
      */
-    static EmbeddedServerLauncher create(Map<String, String> settings) throws IOException {
-        Path home = Files.createTempDirectory("namesrv");
-        Map<String, String> properties = new HashMap<>();
-        properties.put("user.home", home.toString());
-        properties.put("rocketmq.home.dir", home.toString());
-        EmbeddedServerLauncher launcher = new EmbeddedServerLauncher(properties, home);
-        try {
-            writeSettings(home, settings);
-            launcher.rejectUnknownSettings(settings);
-            return launcher;
-        } catch (IOException | RuntimeException e) {
-            launcher.close();
-            throw e;
-        }
-    }
-
-    /** Writes the settings to a file and not to system properties, so that tests can change them at run time. */
-    private static void writeSettings(Path home, Map<String, String> settings) throws IOException {
+    void configure(Map<String, String> settings) throws IOException {
         Properties all = new Properties();
         all.putAll(DEFAULTS);
         all.putAll(settings);
@@ -94,6 +79,7 @@ final class EmbeddedServerLauncher implements AutoCloseable {
         try (OutputStream out = Files.newOutputStream(file)) {
             all.store(out, null);
         }
+        rejectUnknownSettings(settings);
     }
 
     /** Rejects unknown setting names, which would otherwise be ignored silently. */

@@ -84,8 +84,9 @@ public final class NameServer implements AutoCloseable {
          */
         public NameServer start() {
             try {
-                EmbeddedServerLauncher launcher = EmbeddedServerLauncher.create(settings);
+                EmbeddedServerLauncher launcher = new EmbeddedServerLauncher();
                 try {
+                    launcher.configure(settings);
                     return new NameServer(launcher);
                 } catch (IOException | RuntimeException e) {
                     launcher.close();

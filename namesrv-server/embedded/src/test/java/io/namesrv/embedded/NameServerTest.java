@@ -203,7 +203,8 @@ class NameServerTest {
         NameServer.start().close(); // creates the threads and files that exist once per JVM
         Set<Thread> threads = Thread.getAllStackTraces().keySet();
         Properties properties = (Properties) System.getProperties().clone();
-        EmbeddedServerLauncher launcher = EmbeddedServerLauncher.create(Map.of());
+        EmbeddedServerLauncher launcher = new EmbeddedServerLauncher();
+        launcher.configure(Map.of());
 
         launcher.start().close();
         launcher.close();
