@@ -92,7 +92,6 @@ public final class RequestHeaders {
      *
      * @param haServerAddr the replication address; empty if absent
      * @param heartbeatTimeoutMillis the heartbeat timeout; sent only by 5.x brokers that support acting masters
-     * @param bodyCrc32 the checksum of the body without its sign bit; 0 disables the check
      * @param zoneName the zone of the broker; empty if absent
      */
     public record RegisterBroker(
@@ -101,7 +100,6 @@ public final class RequestHeaders {
             OptionalLong heartbeatTimeoutMillis,
             ActingMasterSupport actingMaster,
             boolean compressed,
-            int bodyCrc32,
             String zoneName) {
         public static RegisterBroker from(ExtFields fields) throws RemotingCommandException {
             return new RegisterBroker(
@@ -110,12 +108,14 @@ public final class RequestHeaders {
                     optionalLong(fields, "heartbeatTimeoutMillis"),
                     actingMaster(fields),
                     fields.bool("compressed"),
-                    bodyCrc32(fields),
                     fields.optional("__ZONE_NAME").map(ZoneNames::read).orElse(""));
         }
 
-        /** Clears the sign bit, as Apache's brokers do. Other brokers send the checksum as an unsigned number. */
-        private static int bodyCrc32(ExtFields fields) {
+        /**
+         * Returns the checksum of the body; 0 if there is none. Clears the sign bit, as Apache's brokers do. Other
+         * brokers send the checksum as an unsigned number.
+         */
+        public static int bodyCrc32(ExtFields fields) {
             long value = optionalLong(fields, "bodyCrc32").orElse(0);
             boolean isChecksum = value >= Integer.MIN_VALUE && value <= 0xFFFF_FFFFL;
             return isChecksum ? (int) value & Integer.MAX_VALUE : 0;

@@ -70,35 +70,21 @@ record UndecodedRegistration(RemotingCommand command, Fingerprint fingerprint) {
 
     static UndecodedRegistration from(RemotingCommand request) throws RemotingCommandException {
         RegisterBroker header = RegisterBroker.from(request.fields());
+        int bodyCrc32 = RegisterBroker.bodyCrc32(request.fields());
         return new UndecodedRegistration(
                 request,
                 request.readBody(body -> new Fingerprint(
-                        withoutChecksum(header),
-                        isIntact(header, body),
-                        request.version(),
-                        body.limit(),
-                        checksum(body))));
-    }
-
-    private static RegisterBroker withoutChecksum(RegisterBroker header) {
-        return new RegisterBroker(
-                header.broker(),
-                header.haServerAddr(),
-                header.heartbeatTimeoutMillis(),
-                header.actingMaster(),
-                header.compressed(),
-                0,
-                header.zoneName());
+                        header, isIntact(bodyCrc32, body), request.version(), body.limit(), checksum(body))));
     }
 
     /** Verifies the broker's checksum, a CRC-32 with the sign bit cleared. 0 means that the broker has sent none. */
-    private static boolean isIntact(RegisterBroker header, ByteBuffer body) {
-        if (header.bodyCrc32() == 0) {
+    private static boolean isIntact(int bodyCrc32, ByteBuffer body) {
+        if (bodyCrc32 == 0) {
             return true;
         }
         CRC32 checksum = new CRC32();
         checksum.update(body.duplicate());
-        return header.bodyCrc32() == (checksum.getValue() & Integer.MAX_VALUE);
+        return bodyCrc32 == (checksum.getValue() & Integer.MAX_VALUE);
     }
 
     RegisterBroker header() {
