@@ -128,11 +128,4 @@ public final class RequestHeaders {
             return fields.bool("enableActingMaster") ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
         }
     }
-
-    /** The header of GET_KV_CONFIG (101) and DELETE_KV_CONFIG (102). */
-    public record KVKey(String namespace, String key) {
-        public static KVKey from(ExtFields fields) throws RemotingCommandException {
-            return new KVKey(fields.required("namespace"), fields.required("key"));
-        }
-    }
 }

@@ -9,7 +9,6 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.RepairRound.Mode;
-import io.namesrv.server.protocol.RequestHeaders.KVKey;
 import io.namesrv.server.request.operation.KVConfigProcessor;
 import io.namesrv.server.route.kv.ChangeTime;
 import io.namesrv.server.route.kv.KeyTimes;
@@ -168,9 +167,8 @@ public final class KeyLoader {
                     if (isReplaced
                             && !(failure instanceof CancellationException)
                             && valueOf(key).equals(next)) {
-                        EventDetails event =
-                                KVConfigProcessor.changeEvent(new KVKey(key.namespace(), key.name()), previous, next);
-                        recordReplacement(peer, key, previous.orElse(""), event);
+                        recordReplacement(
+                                peer, key, previous.orElse(""), KVConfigProcessor.changeEvent(key, previous, next));
                     }
                 })
                 .toCompletableFuture();

@@ -13,15 +13,14 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LimitKeys;
-import io.namesrv.server.config.Strictness;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders;
-import io.namesrv.server.protocol.RequestHeaders.KVKey;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import io.namesrv.server.request.access.NamesrvAccessControl;
+import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -53,7 +52,8 @@ public final class KVConfigProcessor {
     private final String serverId = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private final KVConfigManager kvConfig;
-    private final OrderTopicConfPolicy orderTopicPolicy;
+    private final DynamicConfig config;
+    private final OrderTopicConfPolicy orderTopicPolicy = new OrderTopicConfPolicy();
     private final int valueBytesMax;
     private final NamesrvAccessControl access;
     private final EventLog eventLog;
@@ -73,8 +73,7 @@ public final class KVConfigProcessor {
             EventLog eventLog,
             Optional<String> readOnlyReason) {
         this.kvConfig = kvConfig;
-        this.orderTopicPolicy =
-                new OrderTopicConfPolicy(() -> config.get(ConfigKeys.ORDER_CONF_CHECK) == Strictness.STRICT);
+        this.config = config;
         this.valueBytesMax = config.get(LimitKeys.KV_VALUE_MAX);
         this.access = access;
         this.eventLog = eventLog;
@@ -112,19 +111,24 @@ public final class KVConfigProcessor {
                     ResponseCode.SYSTEM_ERROR, "the value has more than " + valueBytesMax + " bytes (kvValueMax)");
         }
         if (namespace.get().equals(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)) {
-            orderTopicPolicy.check(key.get(), value.get(), connection.remote());
+            orderTopicPolicy.check(
+                    key.get(), value.get(), config.get(ConfigKeys.ORDER_CONF_CHECK), connection.remote());
         }
-        return change(new KVKey(namespace.get(), key.get()), value, access.describeCaller(connection, request));
+        return change(new QualifiedKey(namespace.get(), key.get()), value, access.describeCaller(connection, request));
     }
 
     public CompletionStage<RemotingCommand> deleteKVConfig(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         requireWritable();
-        return change(KVKey.from(request.fields()), Optional.empty(), access.describeCaller(connection, request));
+        return change(keyOf(request.fields()), Optional.empty(), access.describeCaller(connection, request));
     }
 
-    private CompletionStage<RemotingCommand> change(KVKey key, Optional<String> value, String caller) {
-        return kvConfig.submit(KVChange.of(key.namespace(), key.key(), value.orElse(null)))
+    private static QualifiedKey keyOf(ExtFields fields) throws RemotingCommandException {
+        return new QualifiedKey(fields.required("namespace"), fields.required("key"));
+    }
+
+    private CompletionStage<RemotingCommand> change(QualifiedKey key, Optional<String> value, String caller) {
+        return kvConfig.submit(KVChange.of(key.namespace(), key.name(), value.orElse(null)))
                 .handle((result, failure) -> {
                     if (result == null) {
                         failures.error(
@@ -154,21 +158,20 @@ public final class KVConfigProcessor {
     }
 
     /** Describes the change of a key. An empty value means that the key does not exist. */
-    public static EventDetails changeEvent(KVKey key, Optional<String> previous, Optional<String> value) {
-        boolean changesDrain = key.namespace().equals(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED)
-                && previous.isPresent() != value.isPresent();
+    public static EventDetails changeEvent(QualifiedKey key, Optional<String> previous, Optional<String> value) {
+        boolean changesDrain = key.isDrain() && previous.isPresent() != value.isPresent();
         return changesDrain
-                ? WritePermProcessor.stickyDrainEvent(value.isPresent(), key.key())
+                ? WritePermProcessor.stickyDrainEvent(value.isPresent(), key.name())
                 : EventDetails.of(EventType.KV_CHANGED, describe(key, previous, value));
     }
 
-    private static String describe(KVKey key, Optional<String> previous, Optional<String> value) {
+    private static String describe(QualifiedKey key, Optional<String> previous, Optional<String> value) {
         return describe(key, value) + " before=" + forLog(previous) + " after=" + forLog(value);
     }
 
-    private static String describe(KVKey key, Optional<String> value) {
+    private static String describe(QualifiedKey key, Optional<String> value) {
         return (value.isPresent() ? "put" : "delete") + " namespace=" + UntrustedText.sanitizeForLog(key.namespace())
-                + " key=" + UntrustedText.sanitizeForLog(key.key());
+                + " key=" + UntrustedText.sanitizeForLog(key.name());
     }
 
     private static String forLog(Optional<String> value) {
@@ -177,12 +180,12 @@ public final class KVConfigProcessor {
     }
 
     public RemotingCommand getKVConfig(Connection connection, RemotingCommand request) throws RemotingCommandException {
-        KVKey header = KVKey.from(request.fields());
-        String value = kvConfig.getKVConfig(header.namespace(), header.key())
+        QualifiedKey header = keyOf(request.fields());
+        String value = kvConfig.getKVConfig(header.namespace(), header.name())
                 .orElseThrow(() -> new RemotingCommandException(
                         ResponseCode.QUERY_NOT_FOUND,
                         "No config item, Namespace: " + UntrustedText.sanitize(header.namespace(), HALF_REMARK)
-                                + " Key: " + UntrustedText.sanitize(header.key(), HALF_REMARK)));
+                                + " Key: " + UntrustedText.sanitize(header.name(), HALF_REMARK)));
         return RemotingCommand.success().withExtField("value", value);
     }
 

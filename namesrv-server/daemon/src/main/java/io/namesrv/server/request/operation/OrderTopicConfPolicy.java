@@ -6,12 +6,12 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.config.Strictness;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,16 +23,6 @@ public final class OrderTopicConfPolicy {
     private static final Logger log = LoggerFactory.getLogger(OrderTopicConfPolicy.class);
 
     private final LogRateLimiter warnings = new LogRateLimiter(20, Duration.ofSeconds(10));
-    private final BooleanSupplier strict;
-
-    /**
-     * Creates a policy.
-     *
-     * @param strict returns whether invalid values are rejected; called for each invalid value
-     */
-    public OrderTopicConfPolicy(BooleanSupplier strict) {
-        this.strict = strict;
-    }
 
     /** Logs a warning if any stored value is invalid. The warning contains the first invalid value as an example. */
     public void checkLoaded(KVConfigManager kvConfig) {
@@ -56,12 +46,12 @@ public final class OrderTopicConfPolicy {
      * @param caller the address of the caller, for the log
      * @throws RemotingCommandException if the value is rejected
      */
-    void check(String topic, String value, String caller) throws RemotingCommandException {
+    void check(String topic, String value, Strictness strictness, String caller) throws RemotingCommandException {
         Optional<String> invalidEntry = OrderTopicConfValidator.findInvalidEntry(value);
         if (invalidEntry.isEmpty()) {
             return;
         }
-        boolean rejected = strict.getAsBoolean();
+        boolean rejected = strictness == Strictness.STRICT;
         warnings.warn(
                 log,
                 "order topic value is invalid action={} topic={} entry=\"{}\" expected=name:number;name:number"

@@ -5,21 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.RemotingCommandException;
+import io.namesrv.server.config.Strictness;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @Isolated("reads the log")
 class OrderTopicConfPolicyTest {
-    private final OrderTopicConfPolicy warn = new OrderTopicConfPolicy(() -> false);
-    private final OrderTopicConfPolicy strict = new OrderTopicConfPolicy(() -> true);
+    private final OrderTopicConfPolicy policy = new OrderTopicConfPolicy();
 
     @Test
     void invalid_values_are_logged_and_rejected_only_in_strict_mode() throws RemotingCommandException {
         try (LogLines log = new LogLines(OrderTopicConfPolicy.class)) {
-            warn.check("T", "a:1", "me");
-            warn.check("T", "a", "me");
-            warn.check("T", ";", "me");
-            assertThatThrownBy(() -> strict.check("T", "a:1;", "me")).isInstanceOf(RemotingCommandException.class);
+            policy.check("T", "a:1", Strictness.WARN, "me");
+            policy.check("T", "a", Strictness.WARN, "me");
+            policy.check("T", ";", Strictness.WARN, "me");
+            assertThatThrownBy(() -> policy.check("T", "a:1;", Strictness.STRICT, "me"))
+                    .isInstanceOf(RemotingCommandException.class);
 
             assertThat(log.events())
                     .filteredOn(line ->
@@ -31,7 +32,7 @@ class OrderTopicConfPolicyTest {
 
     @Test
     void remark_contains_escaped_and_truncated_client_text() {
-        assertThatThrownBy(() -> strict.check("T\n".repeat(1000), "b\u0000".repeat(1000), "me"))
+        assertThatThrownBy(() -> policy.check("T\n".repeat(1000), "b\u0000".repeat(1000), Strictness.STRICT, "me"))
                 .hasMessageStartingWith("order topic T\\u000AT")
                 .hasMessageContaining("...: \"b\\u0000b")
                 .hasMessageEndingWith(
