@@ -35,7 +35,7 @@ import java.util.zip.CheckedInputStream;
  * padded with blanks to a fixed length. The payload is a JSON object with {@code groups}, {@code topics} and
  * {@code mappings}.
  */
-final class SnapshotFile {
+public final class SnapshotFile {
     /** The format that this version reads and writes. */
     static final int FORMAT = 1;
 
@@ -44,8 +44,13 @@ final class SnapshotFile {
     private static final int CHUNK = 64 << 10;
     private static final int ENCODED_QUEUES_MAX = 4096;
 
-    /** The content of the first line. Files of older server versions do not contain the number of topics. */
-    record Header(
+    /**
+     * The content of the first line. Files of older server versions do not contain the number of topics.
+     *
+     * @param version the version of the server that wrote the snapshot
+     * @param savedAt the wall-clock time, in milliseconds, at which the snapshot was written
+     */
+    public record Header(
             long format,
             String version,
             long seq,

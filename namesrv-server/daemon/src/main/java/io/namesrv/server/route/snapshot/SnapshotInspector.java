@@ -46,14 +46,6 @@ public final class SnapshotInspector {
     }
 
     /**
-     * The header of a full snapshot.
-     *
-     * @param version the version of the server that wrote the snapshot
-     * @param savedAt the wall-clock time, in milliseconds, at which the snapshot was written
-     */
-    public record Head(long format, String version, long seq, long savedAt) {}
-
-    /**
      * The report on a file.
      *
      * @param head the header; absent if the file is a change log, or if its first line is invalid
@@ -66,7 +58,7 @@ public final class SnapshotInspector {
     public record FileReport(
             Path file,
             long bytes,
-            Optional<Head> head,
+            Optional<SnapshotFile.Header> head,
             Counts counts,
             long changes,
             List<String> notes,
@@ -97,23 +89,21 @@ public final class SnapshotInspector {
         List<String> notes = new ArrayList<>();
         List<String> faults = new ArrayList<>();
         SnapshotBuilder builder = new SnapshotBuilder(topics -> {});
-        Optional<Head> head = Optional.empty();
+        Optional<SnapshotFile.Header> head = Optional.empty();
         Counts counts = Counts.NONE;
         if (CHANGES.matcher(nameOf(file)).matches()) {
-            SnapshotLoader.replay(file, SnapshotLoader.readContent(file), builder)
-                    .addTo(notes, faults);
+            SnapshotLoader.replay(file, builder).addTo(notes, faults);
         } else {
             try (InputStream input = Files.newInputStream(file)) {
                 SnapshotFile.Header header = SnapshotFile.header(input);
-                head = Optional.of(new Head(header.format(), header.version(), header.seq(), header.savedAt()));
+                head = Optional.of(header);
                 checkFormat(header.format());
                 SnapshotFile.read(input, bytes, header, builder);
                 counts = Counts.of(builder.build());
                 Matcher name = FULL.matcher(nameOf(file));
                 if (name.matches()) {
                     Path changeLog = file.resolveSibling("inc-" + name.group(1) + ".log");
-                    SnapshotLoader.replay(changeLog, SnapshotLoader.readContent(changeLog), builder)
-                            .addTo(notes, faults);
+                    SnapshotLoader.replay(changeLog, builder).addTo(notes, faults);
                 }
             } catch (BadContentException e) {
                 faults.add(file + ": " + e.getMessage());

@@ -195,7 +195,7 @@ final class SnapshotLoader {
      * Reads a change log. Rejects files that are too large for the maximum heap size of this process. Returns an
      * empty array if the file does not exist.
      */
-    static byte[] readContent(Path file) throws IOException {
+    private static byte[] readContent(Path file) throws IOException {
         long maxBytes = Math.min(
                 Integer.MAX_VALUE - 8, (long) (0.42 * Runtime.getRuntime().maxMemory()));
         try {
@@ -212,13 +212,14 @@ final class SnapshotLoader {
     private void replay(long seq, SnapshotBuilder builder) {
         Path file = directory.inc(seq);
         try {
-            findings.accept(replay(file, readContent(file), builder));
+            findings.accept(replay(file, builder));
         } catch (IOException e) {
             findings.accept(SnapshotFinding.unreadable(file, e));
         }
     }
 
-    static SnapshotFinding replay(Path file, byte[] content, SnapshotBuilder builder) {
+    static SnapshotFinding replay(Path file, SnapshotBuilder builder) throws IOException {
+        byte[] content = readContent(file);
         try {
             OptionalLong truncated = SnapshotChangeLog.replay(content, builder);
             if (truncated.isEmpty()) {
