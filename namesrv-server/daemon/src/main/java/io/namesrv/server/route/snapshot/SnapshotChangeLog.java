@@ -1,6 +1,7 @@
 package io.namesrv.server.route.snapshot;
 
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RouteChange;
@@ -168,11 +169,10 @@ final class SnapshotChangeLog {
                 line("removeMapping", JSONObject.of("topic", row.topic(), "bname", row.bname()));
             }
         } else if (edit instanceof FilterServerEdit servers) {
-            line(
-                    "putFilterServers",
-                    SnapshotJson.key(servers.broker())
-                            .fluentPut("brokerName", servers.brokerName())
-                            .fluentPut("filterServers", servers.after()));
+            BrokerAddrInfo broker = servers.broker();
+            JSONObject fields = JSONObject.of(
+                    "cluster", broker.clusterName(), "addr", broker.brokerAddr(), "brokerName", servers.brokerName());
+            line("putFilterServers", fields.fluentPut("filterServers", servers.after()));
         }
     }
 

@@ -3,7 +3,6 @@ package io.namesrv.server.route.snapshot;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONWriter;
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
@@ -46,9 +45,5 @@ final class SnapshotJson {
                 .fluentPut("declaredPerm", declared.perm())
                 .fluentPut("wiped", permOverride == PermOverride.WIPED || permOverride == PermOverride.ADDED_THEN_WIPED)
                 .fluentPut("sysFlag", declared.topicSysFlag());
-    }
-
-    static JSONObject key(BrokerAddrInfo broker) {
-        return JSONObject.of("cluster", broker.clusterName(), "addr", broker.brokerAddr());
     }
 }
