@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +37,6 @@ import org.slf4j.LoggerFactory;
 public final class NamesrvAccessControl implements AccessControl {
     private static final Logger log = LoggerFactory.getLogger(NamesrvAccessControl.class);
 
-    /**
-     * The number of wrong signatures per minute after which the server denies further requests without verifying their
-     * signatures. Wrong signatures are counted separately for each combination of account and address.
-     */
-    private static final int FAILURES_MAX = 10;
-
     private static final String ADDRESS_DENIED = "access denied: this address may not send requests of this type";
 
     /**
@@ -56,7 +49,7 @@ public final class NamesrvAccessControl implements AccessControl {
     private static final String DENIED = "access denied: wrong AccessKey or Signature";
 
     private final LogRateLimiter denials = new LogRateLimiter(20, Duration.ofSeconds(10));
-    private final SignatureFailureLimiter failures = new SignatureFailureLimiter(FAILURES_MAX, System::nanoTime);
+    private final SignatureFailureLimiter failures = new SignatureFailureLimiter(System::nanoTime);
     private final AddressAllowlists lists;
     private final boolean allAddressesAllowed;
     private final boolean certificatesVerified;
@@ -166,18 +159,10 @@ public final class NamesrvAccessControl implements AccessControl {
         if (authState.permissionsWithoutSignature(accounts, connection).contains(permission)) {
             return;
         }
-        Optional<Account> account = authenticate(accounts, authState, connection, request);
-        if (account.isEmpty()) {
-            throw denial(request.extField(RequestSignature.ACCESS_KEY) != null ? DENIED : UNSIGNED);
-        }
-        if (!account.get().permissions().contains(permission)) {
-            recordLockout(
-                    Reason.NO_PERMISSION, connection, request, account.get().accessKey() + ": " + permission);
-            logDenial(
-                    "account without permission " + permission,
-                    connection,
-                    request.code(),
-                    account.get().accessKey());
+        Account account = authenticate(accounts, authState, connection, request);
+        if (!account.permissions().contains(permission)) {
+            recordLockout(Reason.NO_PERMISSION, connection, request, account.accessKey() + ": " + permission);
+            logDenial("account without permission " + permission, connection, request.code(), account.accessKey());
             throw denial("access denied: the account does not have the permission " + permission);
         }
     }
@@ -189,40 +174,44 @@ public final class NamesrvAccessControl implements AccessControl {
     // ---- signatures
 
     /**
-     * Returns the account that sent the request; empty if the account is unknown or its signature is wrong. Requests
-     * from the trusted addresses of an account need no signature.
+     * Returns the account that sent the request. Denies the request if the account is unknown or its signature is wrong.
+     * Requests from the trusted addresses of an account need no signature.
      */
-    private Optional<Account> authenticate(
-            Accounts accounts, PeerAuthState authState, Connection connection, RequestHeader request) {
+    private Account authenticate(
+            Accounts accounts, PeerAuthState authState, Connection connection, RequestHeader request)
+            throws RemotingCommandException {
         String accessKey = request.extField(RequestSignature.ACCESS_KEY);
-        Optional<Account> account = accessKey == null ? Optional.empty() : accounts.find(accessKey);
-        if (accessKey == null || account.isEmpty()) {
-            Reason reason = accessKey == null ? Reason.UNSIGNED : Reason.UNKNOWN_ACCOUNT;
-            recordLockout(reason, connection, request, Objects.requireNonNullElse(accessKey, ""));
-            logDenial(accessKey == null ? "no AccessKey" : "unknown AccessKey", connection, request.code(), accessKey);
-            return Optional.empty();
+        if (accessKey == null) {
+            throw denySender(Reason.UNSIGNED, "no AccessKey", connection, request, "");
         }
-        if (Accounts.matches(account.get().trustedAddresses(), connection.remoteAddress())) {
+        Account account = accounts.find(accessKey)
+                .orElseThrow(
+                        () -> denySender(Reason.UNKNOWN_ACCOUNT, "unknown AccessKey", connection, request, accessKey));
+        if (Accounts.matches(account.trustedAddresses(), connection.remoteAddress())) {
             return account;
         }
         InetAddress remoteAddress = connection.remoteAddress().getAddress();
         boolean verifiedBefore = authState.verifiedAccessKey.equals(accessKey);
         if (!verifiedBefore && failures.isReached(remoteAddress, accessKey)) {
-            recordLockout(Reason.WRONG_SIGNATURE, connection, request, accessKey);
-            logDenial("too many wrong signatures", connection, request.code(), accessKey);
-            return Optional.empty();
+            throw denySender(Reason.WRONG_SIGNATURE, "too many wrong signatures", connection, request, accessKey);
         }
-        if (!account.get().hasSigned(request)) {
+        if (!account.hasSigned(request)) {
             failures.failed(remoteAddress, accessKey);
             authState.verifiedAccessKey = "";
-            recordLockout(Reason.WRONG_SIGNATURE, connection, request, accessKey);
-            logDenial("wrong Signature", connection, request.code(), accessKey);
-            return Optional.empty();
+            throw denySender(Reason.WRONG_SIGNATURE, "wrong Signature", connection, request, accessKey);
         }
         if (!verifiedBefore) {
             authState.verifiedAccessKey = accessKey;
         }
         return account;
+    }
+
+    /** Records a failed authentication, and returns the error for the sender. */
+    private RemotingCommandException denySender(
+            Reason reason, String logText, Connection connection, RequestHeader request, String accessKey) {
+        recordLockout(reason, connection, request, accessKey);
+        logDenial(logText, connection, request.code(), accessKey);
+        return denial(reason == Reason.UNSIGNED ? UNSIGNED : DENIED);
     }
 
     /**
@@ -258,12 +247,12 @@ public final class NamesrvAccessControl implements AccessControl {
         lockouts.record(connection.remoteAddress(), reason, request, UntrustedText.sanitizeForLog(detail));
     }
 
-    private void logDenial(String reason, Connection connection, int code, @Nullable String accessKey) {
+    private void logDenial(String reason, Connection connection, int code, String accessKey) {
         int suppressed = denials.tryAcquire();
         if (suppressed < 0) {
             return;
         }
-        String account = accessKey == null || accessKey.isEmpty() ? "-" : UntrustedText.sanitizeForLog(accessKey);
+        String account = accessKey.isEmpty() ? "-" : UntrustedText.sanitizeForLog(accessKey);
         String caller = connection.remote() + certificate(connection);
         log.warn(
                 "access denied, {} code={} accessKey={} from={}{}",

@@ -13,6 +13,9 @@ import java.util.function.LongSupplier;
  * as one address, because usually one user controls all of it. Thread-safe.
  */
 final class SignatureFailureLimiter {
+    /** The number of wrong signatures per minute after which {@link #isReached} returns true. */
+    private static final int FAILURES_MAX = 10;
+
     private static final long INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
 
     /**
@@ -34,7 +37,6 @@ final class SignatureFailureLimiter {
         }
     }
 
-    private final int failuresMax;
     private final LongSupplier nanoTime;
     private volatile Map<Caller, Integer> failures = new ConcurrentHashMap<>();
     private volatile long intervalStart;
@@ -42,11 +44,9 @@ final class SignatureFailureLimiter {
     /**
      * Creates a limiter.
      *
-     * @param failuresMax the number of wrong signatures per minute after which {@link #isReached} returns true
      * @param nanoTime a clock such as {@link System#nanoTime}
      */
-    SignatureFailureLimiter(int failuresMax, LongSupplier nanoTime) {
-        this.failuresMax = failuresMax;
+    SignatureFailureLimiter(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.intervalStart = nanoTime.getAsLong();
     }
@@ -55,7 +55,7 @@ final class SignatureFailureLimiter {
      * Returns whether the limit is reached. If so, the caller must deny the request without verifying its signature.
      */
     boolean isReached(InetAddress remoteAddress, String accessKey) {
-        return currentFailures().getOrDefault(Caller.of(remoteAddress, accessKey), 0) >= failuresMax;
+        return currentFailures().getOrDefault(Caller.of(remoteAddress, accessKey), 0) >= FAILURES_MAX;
     }
 
     void failed(InetAddress remoteAddress, String accessKey) {

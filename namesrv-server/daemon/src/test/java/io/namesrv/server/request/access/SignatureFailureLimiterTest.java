@@ -10,10 +10,12 @@ import org.junit.jupiter.api.Test;
 
 class SignatureFailureLimiterTest {
     private final AtomicLong now = new AtomicLong();
-    private final SignatureFailureLimiter limiter = new SignatureFailureLimiter(2, now::get);
+    private final SignatureFailureLimiter limiter = new SignatureFailureLimiter(now::get);
 
-    private void fail(String address) throws UnknownHostException {
-        limiter.failed(InetAddress.getByName(address), "a");
+    private void fail(String address, int times) throws UnknownHostException {
+        for (int i = 0; i < times; i++) {
+            limiter.failed(InetAddress.getByName(address), "a");
+        }
     }
 
     private boolean isReached(String address, String accessKey) throws UnknownHostException {
@@ -22,9 +24,9 @@ class SignatureFailureLimiterTest {
 
     @Test
     void limit_applies_per_minute_address_and_account() throws UnknownHostException {
-        fail("192.0.2.1");
+        fail("192.0.2.1", 9);
         assertThat(isReached("192.0.2.1", "a")).isFalse();
-        fail("192.0.2.1");
+        fail("192.0.2.1", 1);
 
         assertThat(isReached("192.0.2.1", "a")).isTrue();
         assertThat(isReached("192.0.2.1", "b")).isFalse();
@@ -38,8 +40,8 @@ class SignatureFailureLimiterTest {
 
     @Test
     void addresses_of_an_ipv_6_network_share_the_limit() throws UnknownHostException {
-        fail("2001:db8::1");
-        fail("2001:db8::2");
+        fail("2001:db8::1", 5);
+        fail("2001:db8::2", 5);
 
         assertThat(isReached("2001:db8::3", "a")).isTrue();
         assertThat(isReached("2001:db8:0:1::3", "a")).isFalse();
