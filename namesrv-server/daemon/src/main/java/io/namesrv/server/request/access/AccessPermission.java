@@ -26,18 +26,13 @@ public enum AccessPermission {
     private static final String ANY = "ANY";
     private static final String DENY = "DENY";
 
-    /** Returns the permission that a request needs. */
+    /** Returns the permission that a request needs. Unknown request codes need {@link #ADMIN}. */
     static AccessPermission requiredFor(RequestHeader request) {
         if (request.code() == RequestCode.GET_BROKER_CLUSTER_INFO
                 && PeerQuery.of(request).filter(PeerQuery::needsAdmin).isPresent()) {
             return ADMIN;
         }
-        return requiredFor(request.code());
-    }
-
-    /** Returns the permission that a request code needs. Unknown request codes need {@link #ADMIN}. */
-    static AccessPermission requiredFor(int requestCode) {
-        return switch (RequestCode.kind(requestCode)) {
+        return switch (RequestCode.kind(request.code())) {
             case REGISTRATION -> REGISTER;
             case BROKER_QUERY, CLIENT_QUERY, TOOL_QUERY -> READ;
             case ADMINISTRATION, UNKNOWN -> ADMIN;

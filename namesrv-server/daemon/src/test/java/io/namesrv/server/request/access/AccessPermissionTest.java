@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccessPermissionTest {
     @Test
     void unknown_request_code_needs_admin_permission() {
-        assertThat(AccessPermission.requiredFor(999)).isEqualTo(AccessPermission.ADMIN);
+        assertThat(AccessPermission.requiredFor(RemotingCommand.request(999, Map.of())))
+                .isEqualTo(AccessPermission.ADMIN);
     }
 
     @ParameterizedTest
