@@ -149,10 +149,12 @@ final class RouteComparator {
             String broker, Map<String, RouteView> views, Map<Set<String>, List<String>> unexplained) {
         Set<Difference> differences = new LinkedHashSet<>();
         Map<String, RouteView> viewsWithBroker = new LinkedHashMap<>();
+        Map<String, QueueData> queues = new LinkedHashMap<>();
         Set<String> missingAt = new LinkedHashSet<>();
         views.forEach((server, view) -> {
             if (view.queues().containsKey(broker)) {
                 viewsWithBroker.put(server, view);
+                queues.put(server, view.queues().get(broker));
             } else if (!brokers.differencesOf(broker).isEmpty()
                     && brokers.members(server, broker).isEmpty()) {
                 differences.addAll(brokers.differencesOf(broker));
@@ -163,7 +165,6 @@ final class RouteComparator {
         if (!missingAt.isEmpty()) {
             unexplained.computeIfAbsent(missingAt, first -> new ArrayList<>()).add(broker);
         }
-        Map<String, QueueData> queues = valuesOf(viewsWithBroker, view -> queue(view, broker));
         Map<String, String> mappings =
                 valuesOf(viewsWithBroker, view -> mapping(view.mappings().get(broker)));
         Stream.of(
@@ -206,10 +207,6 @@ final class RouteComparator {
         Map<String, R> values = new LinkedHashMap<>();
         byServer.forEach((server, value) -> values.put(server, converter.apply(value)));
         return values;
-    }
-
-    private static QueueData queue(RouteView view, String broker) {
-        return view.queues().getOrDefault(broker, new QueueData(broker, 0, 0, 0, 0));
     }
 
     private static String queueCounts(QueueData queue) {
