@@ -131,22 +131,15 @@ public final class BrokerLoader {
                 return;
             }
         }
-        Set<String> borrowed = borrowedGroups();
+        Set<String> borrowed = borrowedGroups(broker -> true);
         transfers.keySet().removeIf(key -> !borrowed.contains(key.get(0)));
     }
 
-    /** Returns the groups with a borrowed member. */
-    private Set<String> borrowedGroups() {
-        return routes.borrowedBrokers().stream()
-                .map(entry -> entry.broker().brokerName())
-                .collect(Collectors.toSet());
-    }
-
-    /** Returns the groups whose master is borrowed. */
-    Set<String> groupsWithBorrowedMaster() {
+    /** Returns the groups with a borrowed member that passes the filter. */
+    Set<String> borrowedGroups(Predicate<Broker> filter) {
         return routes.borrowedBrokers().stream()
                 .map(entry -> entry.broker().broker())
-                .filter(Broker::isMaster)
+                .filter(filter)
                 .map(Broker::brokerName)
                 .collect(Collectors.toSet());
     }

@@ -1,5 +1,6 @@
 package io.namesrv.server.peer.repair;
 
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -188,7 +189,7 @@ public final class PeerRepair implements AutoCloseable {
     }
 
     private void followStickyDrainsOfBorrowedGroups(List<PeerView> responding, RepairRound round) {
-        Set<String> groups = brokers.groupsWithBorrowedMaster();
+        Set<String> groups = brokers.borrowedGroups(Broker::isMaster);
         for (PeerView peer : responding) {
             if (!groups.isEmpty() && peer.brokers().providesTables()) {
                 round.attempt(peer, () -> keys.mergeStickyDrains(peer, groups, round));
