@@ -136,18 +136,12 @@ public final class PeerClient {
                     if (members.stream().anyMatch(member -> member.remainingMillis() == Member.UNLIMITED)) {
                         onBrokers.run();
                     }
-                    if (!providesTables) {
-                        return CompletableFuture.completedFuture(
-                                PeerBrokers.of(now, steadyNow, false, members, Map.of(), missingTopics));
-                    }
-                    return query(PeerQuery.ACTIVITY.request())
-                            .thenApply(activity -> PeerBrokers.of(
-                                    now,
-                                    steadyNow,
-                                    true,
-                                    members,
-                                    GroupActivity.decode(activity.bodyBytes()),
-                                    missingTopics));
+                    CompletableFuture<Map<String, GroupActivity>> activity = providesTables
+                            ? query(PeerQuery.ACTIVITY.request())
+                                    .thenApply(ages -> GroupActivity.decode(ages.bodyBytes()))
+                            : CompletableFuture.completedFuture(Map.of());
+                    return activity.thenApply(
+                            groups -> PeerBrokers.of(now, steadyNow, providesTables, members, groups, missingTopics));
                 });
     }
 
