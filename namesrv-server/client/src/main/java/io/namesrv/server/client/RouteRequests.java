@@ -7,7 +7,6 @@ import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.client.internal.BodyParser;
 import io.namesrv.server.client.wire.QueryFields;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,14 +22,18 @@ final class RouteRequests {
     }
 
     static RequestSpec<RouteAnswer> plain(String topic, BodyParser<TopicRoute> parser) {
-        return query(server -> fields(topic), RouteVersion.NONE, Duration.ZERO, parser);
+        return query(server -> Map.of("topic", topic), RouteVersion.NONE, Duration.ZERO, parser);
     }
 
     static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
+        return versioned(topic, knownVersion, Duration.ZERO);
+    }
+
+    private static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion, Duration wait) {
         return query(
-                server -> withField(fields(topic), QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
+                server -> Map.of("topic", topic, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
                 knownVersion,
-                Duration.ZERO,
+                wait,
                 ResponseBodyParser::topicRoute);
     }
 
@@ -38,13 +41,8 @@ final class RouteRequests {
         if (wait.isNegative() || wait.compareTo(WAIT_MAX) > 0) {
             throw new IllegalArgumentException("wait: " + wait + " (expected: 0 to " + WAIT_MAX + ")");
         }
-        Map<String, String> fields =
-                withField(fields(topic), QueryFields.ROUTE_WAIT_MILLIS, Long.toString(wait.toMillis()));
-        return query(
-                server -> withField(fields, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
-                knownVersion,
-                wait,
-                ResponseBodyParser::topicRoute);
+        return versioned(topic, knownVersion, wait)
+                .with(Map.of(QueryFields.ROUTE_WAIT_MILLIS, Long.toString(wait.toMillis())));
     }
 
     /** Creates a query. If the server waits for a change, its response time is not used to select the fastest server. */
@@ -54,23 +52,14 @@ final class RouteRequests {
             Duration wait,
             BodyParser<TopicRoute> parser) {
         return new RequestSpec<>(
-                RequestCode.GET_ROUTEINFO_BY_TOPIC,
-                fields,
-                (server, response) -> read(server, response, knownVersion, parser),
-                error -> error == ResponseCode.TOPIC_NOT_EXIST,
-                wait,
-                wait.isZero(),
-                knownVersion.server());
-    }
-
-    private static Map<String, String> fields(String topic) {
-        return withField(CommonRequests.STANDARD_JSON, "topic", topic);
-    }
-
-    private static Map<String, String> withField(Map<String, String> fields, String name, String value) {
-        Map<String, String> result = new HashMap<>(fields);
-        result.put(name, value);
-        return result;
+                        RequestCode.GET_ROUTEINFO_BY_TOPIC,
+                        fields,
+                        (server, response) -> read(server, response, knownVersion, parser),
+                        error -> error == ResponseCode.TOPIC_NOT_EXIST,
+                        wait,
+                        wait.isZero(),
+                        knownVersion.server())
+                .with(CommonRequests.STANDARD_JSON);
     }
 
     private static RouteAnswer read(
