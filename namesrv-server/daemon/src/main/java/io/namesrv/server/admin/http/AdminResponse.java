@@ -15,9 +15,8 @@ import java.util.function.Consumer;
  * @param body the body, which is not copied and must not be modified
  * @param stream the writer of the body; empty if the response is not streamed
  */
-@SuppressWarnings("ArrayRecordComponent")
-public // responses are never compared
-record AdminResponse(
+@SuppressWarnings("ArrayRecordComponent") // responses are never compared
+public record AdminResponse(
         HttpResponseStatus status,
         Map<String, String> headers,
         byte[] body,
