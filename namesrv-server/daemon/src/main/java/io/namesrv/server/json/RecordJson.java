@@ -2,6 +2,7 @@ package io.namesrv.server.json;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import com.alibaba.fastjson2.JSONReader;
 import com.alibaba.fastjson2.JSONWriter.Feature;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -12,6 +13,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -142,10 +144,17 @@ public final class RecordJson {
     /** Parses a JSON object into maps and lists; empty if the text is not a JSON object. */
     public static Optional<Object> parse(String text) {
         try {
-            return Optional.ofNullable(JSONObject.parseObject(text));
+            return Optional.ofNullable(JSON.parseObject(text, JSONReader.Feature.DisableReferenceDetect));
         } catch (RuntimeException ignored) {
             return Optional.empty(); // fastjson2 throws exceptions of many types for invalid text
         }
+    }
+
+    /** Parses the JSON object in a response of another server. Throws {@link ShapeException} for any other body. */
+    public static Map<String, Object> decode(byte[] body) {
+        return parse(new String(body, StandardCharsets.UTF_8))
+                .map(JSONObject.class::cast)
+                .orElseThrow(() -> new ShapeException("the body", "an object"));
     }
 
     /**

@@ -5,7 +5,6 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.protocol.PeerQuery;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +59,6 @@ public final class UnreliableBrokersQuery {
         if (!response.fields().has(PeerQuery.TABLE_FIELD)) {
             return Optional.empty();
         }
-        String json = new String(response.bodyBytes(), StandardCharsets.UTF_8);
-        return Optional.of(RecordJson.read(RecordJson.parse(json).orElse(json), Body.class));
+        return Optional.of(RecordJson.read(RecordJson.decode(response.bodyBytes()), Body.class));
     }
 }

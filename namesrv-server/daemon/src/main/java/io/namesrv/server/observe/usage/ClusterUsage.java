@@ -14,7 +14,6 @@ import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,8 +133,7 @@ public final class ClusterUsage {
         Instant start = clock.instant();
         Map<String, UsageProcessor.Rows> rows = new LinkedHashMap<>();
         Coverage coverage = collect(request, (server, body) -> {
-            String json = new String(body, StandardCharsets.UTF_8);
-            rows.put(server, RecordJson.read(RecordJson.parse(json).orElseThrow(), UsageProcessor.Rows.class));
+            rows.put(server, RecordJson.read(RecordJson.decode(body), UsageProcessor.Rows.class));
         });
         List<Client> clients = new ArrayList<>();
         rows.forEach((server, part) -> part.items()

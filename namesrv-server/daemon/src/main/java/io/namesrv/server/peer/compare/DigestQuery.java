@@ -2,10 +2,10 @@ package io.namesrv.server.peer.compare;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.internal.RouteDigests;
-import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.query.RouteQueryService;
@@ -50,11 +50,8 @@ public final class DigestQuery {
             return Optional.empty();
         }
         Map<String, Long> byGroup = new HashMap<>();
-        JsonReader json = new JsonReader(response.bodyBytes(), 1);
-        json.beginObject();
-        while (json.nextMember()) {
-            byGroup.put(json.name(), json.longValue());
-        }
+        RecordJson.decode(response.bodyBytes())
+                .forEach((group, digest) -> byGroup.put(group, RecordJson.read(digest, Long.class)));
         return Optional.of(new RouteDigests(Math.toIntExact(topics.getAsLong()), byGroup));
     }
 }

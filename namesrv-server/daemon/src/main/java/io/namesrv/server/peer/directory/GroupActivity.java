@@ -1,12 +1,9 @@
 package io.namesrv.server.peer.directory;
 
-import io.namesrv.remoting.json.JsonReader;
-import java.util.ArrayList;
+import io.namesrv.server.json.RecordJson;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * What has happened recently to a broker group at a name server. Each map goes from a broker's address to the
@@ -36,8 +33,6 @@ public record GroupActivity(
         Map<String, Long> outOfServiceMillis,
         List<String> failedMasters) {
 
-    private static final int DEPTH_MAX = 8;
-
     static final GroupActivity UNKNOWN = new GroupActivity(
             0, Long.MAX_VALUE, "", Map.of(), Map.of(), Map.of(), List.of(), Map.of(), Map.of(), List.of());
 
@@ -47,73 +42,11 @@ public record GroupActivity(
      */
     static Map<String, GroupActivity> decode(byte[] body) {
         Map<String, GroupActivity> groups = new HashMap<>();
-        JsonReader json = new JsonReader(body, DEPTH_MAX);
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            String name = json.name();
-            read(json).ifPresent(activity -> groups.put(name, activity));
-        }
-        return groups;
-    }
-
-    private static Optional<GroupActivity> read(JsonReader json) {
-        OptionalLong queueChanges = OptionalLong.empty();
-        long drainAgeMillis = Long.MAX_VALUE;
-        String drainChange = "";
-        Map<String, Long> silentMillis = Map.of();
-        Map<String, Long> removedMillis = Map.of();
-        Map<String, Long> probedMillis = Map.of();
-        List<String> unresponsive = List.of();
-        Map<String, Long> shutDownMillis = Map.of();
-        Map<String, Long> outOfServiceMillis = Map.of();
-        List<String> failedMasters = List.of();
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            switch (json.name()) {
-                case "queueChanges" -> queueChanges = OptionalLong.of(json.longValue());
-                case "drainAgeMillis" -> drainAgeMillis = json.longValue();
-                case "drainChange" -> drainChange = json.string();
-                case "silentMillis" -> silentMillis = readAges(json);
-                case "removedMillis" -> removedMillis = readAges(json);
-                case "probedMillis" -> probedMillis = readAges(json);
-                case "unresponsive" -> unresponsive = readAddresses(json);
-                case "shutDownMillis" -> shutDownMillis = readAges(json);
-                case "outOfServiceMillis" -> outOfServiceMillis = readAges(json);
-                case "failedMasters" -> failedMasters = readAddresses(json);
-                default -> json.skip();
+        RecordJson.decode(body).forEach((name, value) -> {
+            if (value instanceof Map<?, ?> members && members.containsKey("queueChanges")) {
+                groups.put(name, RecordJson.read(members, GroupActivity.class));
             }
-        }
-        if (queueChanges.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new GroupActivity(
-                queueChanges.getAsLong(),
-                drainAgeMillis,
-                drainChange,
-                silentMillis,
-                removedMillis,
-                probedMillis,
-                unresponsive,
-                shutDownMillis,
-                outOfServiceMillis,
-                failedMasters));
-    }
-
-    private static Map<String, Long> readAges(JsonReader json) {
-        Map<String, Long> ages = new HashMap<>();
-        json.beginObject();
-        while (json.nextNonNullMember()) {
-            ages.put(json.name(), json.longValue());
-        }
-        return ages;
-    }
-
-    private static List<String> readAddresses(JsonReader json) {
-        List<String> addresses = new ArrayList<>();
-        json.beginArray();
-        while (json.nextNonNullElement()) {
-            addresses.add(json.string());
-        }
-        return addresses;
+        });
+        return groups;
     }
 }
