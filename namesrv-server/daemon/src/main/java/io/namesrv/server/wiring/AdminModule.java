@@ -18,7 +18,7 @@ import io.namesrv.server.admin.api.ExplainEndpoint;
 import io.namesrv.server.admin.api.HealthEndpoints;
 import io.namesrv.server.admin.api.InspectionEndpoints;
 import io.namesrv.server.admin.api.NameServerAddressEndpoint;
-import io.namesrv.server.admin.api.RouteTableCache;
+import io.namesrv.server.admin.api.RouteTableCopy;
 import io.namesrv.server.admin.api.StatusEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.http.Router;
@@ -67,6 +67,7 @@ public final class AdminModule {
     private final RouteModule routeModule;
     private final RemotingModule remoting;
     private final ThroughputSampler sampler;
+    private final ServerPhase phase;
     private final StatusReport status;
     private final HealthChecks health;
     private final NameServerList nameServers;
@@ -96,7 +97,7 @@ public final class AdminModule {
         RequestStats requests = context.requestStats();
         CachedValue<RouteTableStats> tableStats = CachedValue.statsOf(state.routes());
         PeerReadiness peers = new PeerReadiness(routeModule.repair().peers(), state.routes());
-        ServerPhase phase = new ServerPhase(
+        phase = new ServerPhase(
                 context.readinessState(), state.snapshots(), remoting.startupGate(), peers, context.wallClock());
         nameServers = new NameServerList(context.dynamicConfig(), InetAddress::getAllByName);
         sampler = ThroughputSampler.of(requests, server, remoting.inboundQuota(), context.eventLog());
@@ -159,7 +160,8 @@ public final class AdminModule {
 
     private void registerMetrics(CachedValue<RouteTableStats> tableStats) {
         NamesrvMetrics metrics = context.metrics();
-        ServerMetrics.registerProcess(metrics, health, context.wallClock().millis());
+        ServerMetrics.registerProcess(
+                metrics, health, remoting.scanner(), context.wallClock().millis());
         ServerMetrics.registerSnapshots(metrics, state.snapshots());
         RequestMetrics.register(metrics, context.requestStats());
         ConnectionMetrics.register(metrics, remoting.server(), sources.connections(), remoting.inboundQuota());
@@ -215,7 +217,7 @@ public final class AdminModule {
         RouteQueryService queries = routeModule.queryService();
         DynamicConfig config = context.dynamicConfig();
         EventLog eventLog = context.eventLog();
-        RouteTableCache tables = new RouteTableCache(routes, System::nanoTime);
+        CachedValue<RouteTableCopy> tables = RouteTableCopy.cacheOf(routes, System::nanoTime);
         TopicEndpoints topics = new TopicEndpoints(
                 sources,
                 tables,
@@ -230,9 +232,9 @@ public final class AdminModule {
         topics.addTo(router);
         new ExplainEndpoint(sources, topics, config, queries, remoting.startupGate(), outages, inspector).addTo(router);
         new BrokerEndpoints(sources, tables, outages, inspector, eventLog).addTo(router);
-        new ConnectionEndpoints(sources.connections(), remoting.server()::connections, tables).addTo(router);
+        new ConnectionEndpoints(sources.connections(), remoting.server()::connections, routes).addTo(router);
         new EventEndpoint(eventLog).addTo(router);
-        new EventStreamEndpoint(eventLog, status, tables, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
+        new EventStreamEndpoint(eventLog, status, routes, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);
         new ActionEndpoints(remoting.operations(), routeModule.removals().brokers(), routeModule.repair())
                 .addTo(router);
@@ -240,7 +242,7 @@ public final class AdminModule {
         new ConfigEndpoints(config, kvConfig).addTo(router);
 
         new InspectionEndpoints(inspector, sources, config, context.wallClock()).addTo(router);
-        new DiscoveryEndpoints(routes, kvConfig, health.phase()).addTo(router);
+        new DiscoveryEndpoints(routes, kvConfig, phase).addTo(router);
         new StatusEndpoints(status, state.snapshots(), context.schedulers().snapshots()).addTo(router);
         new ConsoleFiles().addTo(router);
     }

@@ -20,6 +20,7 @@ import io.namesrv.server.observe.doctor.OutageChecks;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.status.CachedValue;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -90,14 +91,14 @@ public final class BrokerEndpoints {
     public record Version(long counter, long stateVersion, long timestamp) {}
 
     private final ClusterSources sources;
-    private final RouteTableCache tables;
+    private final CachedValue<RouteTableCopy> tables;
     private final OutageFinder outages;
     private final Inspector inspector;
     private final EventLog eventLog;
 
     public BrokerEndpoints(
             ClusterSources sources,
-            RouteTableCache tables,
+            CachedValue<RouteTableCopy> tables,
             OutageFinder outages,
             Inspector inspector,
             EventLog eventLog) {
@@ -116,7 +117,7 @@ public final class BrokerEndpoints {
     }
 
     private AdminResponse clusters(AdminRequest request) {
-        RouteTableCopy copy = tables.copy();
+        RouteTableCopy copy = tables.get();
         TextFilter filter = TextFilter.of(request);
         List<String> names = copy.clusters().keySet().stream()
                 .filter(name -> filter.matches(Stream.of(name)))
@@ -139,7 +140,7 @@ public final class BrokerEndpoints {
 
     private AdminResponse cluster(AdminRequest request) {
         String name = request.path().get(3);
-        RouteTableCopy copy = tables.copy();
+        RouteTableCopy copy = tables.get();
         Set<String> groups = copy.clusters().get(name);
         if (groups == null) {
             String hint = "clusters: " + String.join(", ", copy.clusters().keySet());
@@ -153,7 +154,7 @@ public final class BrokerEndpoints {
     }
 
     private AdminResponse brokers(AdminRequest request) {
-        RouteTableCopy copy = tables.copy();
+        RouteTableCopy copy = tables.get();
         TextFilter filter = TextFilter.of(request);
         List<BrokerLiveInfo> brokers = copy.brokers().stream()
                 .filter(broker -> filter.matches(Stream.of(
@@ -174,7 +175,7 @@ public final class BrokerEndpoints {
     private CompletableFuture<AdminResponse> group(AdminRequest request) {
         String name = request.path().get(3);
         int limit = request.number("limit", Integer.MAX_VALUE, 1, Integer.MAX_VALUE);
-        RouteTableCopy copy = tables.copy();
+        RouteTableCopy copy = tables.get();
         List<Broker> members = members(copy, name, statesOf(copy));
         List<Event.Json> events = lastEvents(name);
         if (members.isEmpty() && events.isEmpty()) {

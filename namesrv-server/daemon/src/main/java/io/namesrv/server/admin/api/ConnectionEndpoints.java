@@ -1,5 +1,6 @@
 package io.namesrv.server.admin.api;
 
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
@@ -76,15 +77,15 @@ public final class ConnectionEndpoints {
 
     private final ConnectionStatsCache connections;
     private final Supplier<Collection<Connection>> openConnections;
-    private final RouteTableCache tables;
+    private final RouteInfoManager routes;
 
     public ConnectionEndpoints(
             ConnectionStatsCache connections,
             Supplier<Collection<Connection>> openConnections,
-            RouteTableCache tables) {
+            RouteInfoManager routes) {
         this.connections = connections;
         this.openConnections = openConnections;
-        this.tables = tables;
+        this.routes = routes;
     }
 
     public void addTo(Router router) {
@@ -116,7 +117,7 @@ public final class ConnectionEndpoints {
 
     /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */
     private Map<Long, List<String>> brokersByConnection() {
-        return tables.brokers().stream()
+        return RouteTableCopy.sorted(routes.brokers()).stream()
                 .filter(broker -> broker.hasRegisteredHere())
                 .collect(Collectors.groupingBy(
                         broker -> broker.connection().value(),

@@ -1,6 +1,7 @@
 package io.namesrv.server.admin.api;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
@@ -18,9 +19,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -37,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 public final class EventStreamEndpoint {
     private static final int BATCH_SIZE = 64;
     private static final int REPLAY_MAX = 1000;
-    private static final int ENCODED_MAX = 1024;
     private static final int STALLED_SECONDS = 30;
     private static final int COMMENT_SECONDS = 15;
 
@@ -54,7 +52,6 @@ public final class EventStreamEndpoint {
     private final HeartbeatFeed heartbeatFeed;
     private final int max;
     private final List<Stream> streams = new ArrayList<>();
-    private final Map<Long, byte[]> encoded = new HashMap<>();
     private List<Future<?>> timers = List.of();
     private int tickCount;
 
@@ -80,10 +77,10 @@ public final class EventStreamEndpoint {
      * @param max the maximum number of clients that can read the event stream at the same time
      */
     public EventStreamEndpoint(
-            EventLog eventLog, StatusReport status, RouteTableCache tables, MonotonicClock heartbeatClock, int max) {
+            EventLog eventLog, StatusReport status, RouteInfoManager routes, MonotonicClock heartbeatClock, int max) {
         this.eventLog = eventLog;
         this.status = status;
-        this.heartbeatFeed = new HeartbeatFeed(tables, heartbeatClock);
+        this.heartbeatFeed = new HeartbeatFeed(routes, heartbeatClock);
         this.max = max;
     }
 
@@ -168,7 +165,6 @@ public final class EventStreamEndpoint {
                 send(stream);
             }
         }
-        encoded.clear();
     }
 
     private void tick() {
@@ -195,7 +191,6 @@ public final class EventStreamEndpoint {
                 ChannelFuture ignored = stream.ctx.close();
             }
         }
-        encoded.clear();
     }
 
     /**
@@ -222,7 +217,7 @@ public final class EventStreamEndpoint {
             if (missed > 0 || (stream.lastSentSeq > 0 && event.seq() != expected)) {
                 write(stream, frame("event: gap\ndata: ", new Gap(missed)));
             }
-            write(stream, encoded(event));
+            write(stream, frame("event: event\nid: " + event.seq() + "\ndata: ", event.toJson()));
             stream.lastSentSeq = event.seq();
         }
         stream.writing = true;
@@ -232,18 +227,6 @@ public final class EventStreamEndpoint {
                 send(stream);
             }
         });
-    }
-
-    private byte[] encoded(Event event) {
-        byte[] cached = encoded.get(event.seq());
-        if (cached != null) {
-            return cached;
-        }
-        byte[] frame = frame("event: event\nid: " + event.seq() + "\ndata: ", event.toJson());
-        if (encoded.size() < ENCODED_MAX) {
-            encoded.put(event.seq(), frame);
-        }
-        return frame;
     }
 
     private byte[] status() {

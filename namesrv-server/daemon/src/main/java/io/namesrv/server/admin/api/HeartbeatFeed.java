@@ -3,6 +3,7 @@ package io.namesrv.server.admin.api;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.Registration.Broker;
+import io.namesrv.core.route.RouteInfoManager;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,13 +14,13 @@ import java.util.Map;
  * thread-safe.
  */
 final class HeartbeatFeed {
-    private final RouteTableCache tables;
+    private final RouteInfoManager routes;
     private final MonotonicClock monotonicClock;
     private Map<Broker, Long> lastSeenByBroker = Map.of();
 
     /** @param monotonicClock the clock that timestamps the heartbeats */
-    HeartbeatFeed(RouteTableCache tables, MonotonicClock monotonicClock) {
-        this.tables = tables;
+    HeartbeatFeed(RouteInfoManager routes, MonotonicClock monotonicClock) {
+        this.routes = routes;
         this.monotonicClock = monotonicClock;
     }
 
@@ -28,7 +29,7 @@ final class HeartbeatFeed {
      * its last heartbeat.
      */
     List<List<Object>> all() {
-        return toJson(tables.brokers());
+        return toJson(RouteTableCopy.sorted(routes.brokers()));
     }
 
     /**
@@ -38,7 +39,7 @@ final class HeartbeatFeed {
     List<List<Object>> takeUpdates() {
         Map<Broker, Long> previous = lastSeenByBroker;
         Map<Broker, Long> current = new HashMap<>();
-        List<BrokerLiveInfo> brokers = tables.brokers();
+        List<BrokerLiveInfo> brokers = RouteTableCopy.sorted(routes.brokers());
         brokers.forEach(broker -> current.put(broker.broker(), broker.lastSeen()));
         lastSeenByBroker = current;
         return toJson(brokers.stream()

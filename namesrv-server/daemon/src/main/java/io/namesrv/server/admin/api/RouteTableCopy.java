@@ -6,12 +6,14 @@ import io.namesrv.core.data.RouteListing;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.observe.status.CachedValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -21,14 +23,19 @@ import java.util.function.Predicate;
  * @param clusters the names of the broker groups by cluster, ordered by name
  * @param topics all topics, ordered by name
  */
-record RouteTableCopy(
+public record RouteTableCopy(
         long version,
         List<BrokerLiveInfo> brokers,
         Map<String, SortedSet<String>> clusters,
         List<TopicListItem> topics,
         TopicCounts topicCounts) {
-    static final RouteTableCopy EMPTY =
+    private static final RouteTableCopy EMPTY =
             new RouteTableCopy(Long.MIN_VALUE, List.of(), Map.of(), List.of(), new TopicCounts(List.of(), Map.of()));
+
+    /** Returns a source of recent copies. Read it once per response, so that all its parts show the same state. */
+    public static CachedValue<RouteTableCopy> cacheOf(RouteInfoManager routes, LongSupplier nanoTime) {
+        return new CachedValue<>(EMPTY, expired -> expired.refreshed(routes), nanoTime);
+    }
 
     static List<BrokerLiveInfo> sorted(List<BrokerLiveInfo> brokers) {
         return brokers.stream()
@@ -39,7 +46,7 @@ record RouteTableCopy(
     }
 
     /** Returns the current state. Only the changed topics are read, because sorting 100,000 topics again is slow. */
-    RouteTableCopy refreshed(RouteInfoManager routes) {
+    private RouteTableCopy refreshed(RouteInfoManager routes) {
         RouteListing listing = routes.listing(version);
         if (listing.version() == version) { // heartbeats change the brokers, but not the version
             return new RouteTableCopy(version, sorted(listing.brokers()), clusters, topics, topicCounts);

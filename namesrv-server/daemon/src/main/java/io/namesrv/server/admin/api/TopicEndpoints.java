@@ -16,6 +16,7 @@ import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.SimilarTopics;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.status.CachedValue;
 import io.namesrv.server.observe.usage.ClusterUsage;
 import io.namesrv.server.observe.usage.ClusterUsage.Coverage;
 import io.namesrv.server.request.query.RouteChangeMonitor;
@@ -95,7 +96,7 @@ public final class TopicEndpoints {
     public record Wire(int code, int bytes) {}
 
     private final ClusterSources sources;
-    private final RouteTableCache tables;
+    private final CachedValue<RouteTableCopy> tables;
     private final RouteQueryService routeQueryService;
     private final VersionTimestamps versionTimestamps;
     private final RouteChangeMonitor routeMonitor;
@@ -104,7 +105,7 @@ public final class TopicEndpoints {
 
     public TopicEndpoints(
             ClusterSources sources,
-            RouteTableCache tables,
+            CachedValue<RouteTableCopy> tables,
             RouteQueryService routeQueryService,
             VersionTimestamps versionTimestamps,
             RouteChangeMonitor routeMonitor,
@@ -135,7 +136,7 @@ public final class TopicEndpoints {
             return (Pagination.cursor(request) == 0 ? usage.askedTopics() : usage.recentlyAskedTopics())
                     .thenApplyAsync(asked -> unusedTopics(request, asked), request.eventLoop());
         }
-        RouteTableCopy copy = tables.copy();
+        RouteTableCopy copy = tables.get();
         // The ID changes with a restart, after which version numbers can repeat.
         String tag = "\"" + sources.usage().id() + "-" + copy.version() + "\"";
         AdminResponse response = request.matchesEtag(tag)
@@ -151,7 +152,7 @@ public final class TopicEndpoints {
     private AdminResponse unusedTopics(AdminRequest request, ClusterUsage.Asked asked) {
         List<TopicListItem> unused = new ArrayList<>();
         List<String> oneOff = new ArrayList<>();
-        for (TopicListItem topic : matching(request, tables.copy().topics())) {
+        for (TopicListItem topic : matching(request, tables.get().topics())) {
             if (topic.kind() != TopicKind.NORMAL) {
                 continue;
             }
@@ -320,7 +321,7 @@ public final class TopicEndpoints {
     }
 
     private boolean isClusterOrBroker(String name) {
-        return tables.brokers().stream()
+        return sources.routes().brokers().stream()
                 .anyMatch(broker ->
                         broker.clusterName().equals(name) || broker.brokerName().equals(name));
     }

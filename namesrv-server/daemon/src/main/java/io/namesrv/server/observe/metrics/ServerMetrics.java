@@ -39,8 +39,8 @@ public final class ServerMetrics {
 
     private ServerMetrics() {}
 
-    public static void registerProcess(NamesrvMetrics metrics, HealthChecks health, long startMillis) {
-        ExpiredBrokerScanner scanner = health.scanner();
+    public static void registerProcess(
+            NamesrvMetrics metrics, HealthChecks health, ExpiredBrokerScanner scanner, long startMillis) {
         Info.builder()
                 .name(PREFIX + "build_info")
                 .help("Version and commit of the server, and its Java version")

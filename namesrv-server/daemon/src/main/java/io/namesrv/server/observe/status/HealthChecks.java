@@ -75,14 +75,6 @@ public final class HealthChecks {
         this.sources = sources;
     }
 
-    public ServerPhase phase() {
-        return phase;
-    }
-
-    public ExpiredBrokerScanner scanner() {
-        return scanner;
-    }
-
     public List<ReloadedSource> sources() {
         return sources;
     }

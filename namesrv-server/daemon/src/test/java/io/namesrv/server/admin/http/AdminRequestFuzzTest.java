@@ -6,7 +6,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.ResourceAssertions;
 import io.namesrv.server.admin.api.EventEndpoint;
-import io.namesrv.server.admin.api.RouteTableCache;
+import io.namesrv.server.admin.api.RouteTableCopy;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.observe.doctor.TestSources;
 import io.netty.buffer.ByteBuf;
@@ -49,7 +49,7 @@ class AdminRequestFuzzTest {
         RouteInfoManager routes = new RouteInfoManager(() -> 0);
         EventLog eventLog = new EventLog(16, Clock.systemUTC());
         Router router = new Router();
-        TestSources.brokerEndpoints(routes, new RouteTableCache(routes, () -> 0), eventLog)
+        TestSources.brokerEndpoints(routes, RouteTableCopy.cacheOf(routes, () -> 0), eventLog)
                 .addTo(router);
         new EventEndpoint(eventLog).addTo(router);
         return router.add(

@@ -6,7 +6,7 @@ import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.admin.api.BrokerEndpoints;
-import io.namesrv.server.admin.api.RouteTableCache;
+import io.namesrv.server.admin.api.RouteTableCopy;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.event.EventLog;
@@ -16,6 +16,7 @@ import io.namesrv.server.observe.doctor.source.KnownServers;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.status.CachedValue;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.request.access.Lockouts;
 import io.namesrv.server.request.registration.RegistrationAnomalies;
@@ -57,7 +58,8 @@ public final class TestSources {
     }
 
     /** Returns endpoints whose analyses run on the calling thread. */
-    public static BrokerEndpoints brokerEndpoints(RouteInfoManager routes, RouteTableCache cache, EventLog eventLog) {
+    public static BrokerEndpoints brokerEndpoints(
+            RouteInfoManager routes, CachedValue<RouteTableCopy> cache, EventLog eventLog) {
         ClusterSources sources = of(routes, eventLog, () -> 0);
         Inspector inspector =
                 Mockito.mock(Inspector.class, Mockito.withSettings().stubOnly());

@@ -16,6 +16,7 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.observe.doctor.TestSources;
+import io.namesrv.server.observe.status.CachedValue;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import java.time.Clock;
 import java.time.Duration;
@@ -24,10 +25,10 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RouteTableCacheTest {
+class RouteTableCopyTest {
     private final RouteInfoManager routes = new RouteInfoManager(() -> 0);
     private long nanos;
-    private final RouteTableCache cache = new RouteTableCache(routes, () -> nanos);
+    private final CachedValue<RouteTableCopy> cache = RouteTableCopy.cacheOf(routes, () -> nanos);
 
     private void registerWithTopics(int topicCount) {
         List<TopicConfig> topics = IntStream.range(0, topicCount)
@@ -53,37 +54,37 @@ class RouteTableCacheTest {
     @Test
     void topic_counts_are_computed_again_from_a_new_copy() {
         registerWithTopics(2);
-        assertThat(cache.copy().topics()).hasSize(2);
+        assertThat(cache.get().topics()).hasSize(2);
         advance(Duration.ofMillis(200));
         registerWithTopics(3);
-        assertThat(cache.copy().topicCounts().ofCluster("c1")).isEqualTo(2);
+        assertThat(cache.get().topicCounts().ofCluster("c1")).isEqualTo(2);
 
         advance(Duration.ofMillis(200));
 
-        assertThat(cache.copy().topicCounts().ofCluster("c1")).isEqualTo(3);
+        assertThat(cache.get().topicCounts().ofCluster("c1")).isEqualTo(3);
     }
 
     @Test
     void topics_are_not_copied_or_counted_again_if_the_tables_are_unchanged() {
         registerWithTopics(2);
-        RouteTableCopy first = cache.copy();
+        RouteTableCopy first = cache.get();
 
         advance(Duration.ofMillis(300));
 
-        assertThat(cache.copy().topics()).isSameAs(first.topics());
-        assertThat(cache.copy().topicCounts()).isSameAs(first.topicCounts());
+        assertThat(cache.get().topics()).isSameAs(first.topics());
+        assertThat(cache.get().topicCounts()).isSameAs(first.topicCounts());
     }
 
     @Test
     void deleted_topic_disappears_even_if_another_topic_was_added() {
         registerWithTopics(2);
-        assertThat(cache.copy().topics()).extracting(TopicListItem::name).containsExactly("t0", "t1");
+        assertThat(cache.get().topics()).extracting(TopicListItem::name).containsExactly("t0", "t1");
         registerWithTopics(3);
         routes.deleteTopic("t0", new ConnectionId(1));
 
         advance(Duration.ofMillis(300));
 
-        assertThat(cache.copy().topics()).extracting(TopicListItem::name).containsExactly("t1", "t2");
+        assertThat(cache.get().topics()).extracting(TopicListItem::name).containsExactly("t1", "t2");
     }
 
     @Test
