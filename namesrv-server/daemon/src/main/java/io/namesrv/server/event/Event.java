@@ -1,6 +1,7 @@
 package io.namesrv.server.event;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.server.event.EventDetails.Member;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -49,7 +50,7 @@ public record Event(long seq, Instant at, EventDetails details) {
                             type,
                             cluster.orElse(null),
                             broker.orElse(null),
-                            id.map(number -> new EventDetails.Member(
+                            id.map(number -> new Member(
                                             number,
                                             addr.orElse(""),
                                             zone.orElse(null),
@@ -66,21 +67,22 @@ public record Event(long seq, Instant at, EventDetails details) {
     }
 
     public Json toJson() {
+        Optional<Member> member = Optional.ofNullable(details.member());
         return new Json(
                 seq,
                 at,
                 details.kind().label(),
                 Optional.ofNullable(details.cluster()),
                 Optional.ofNullable(details.broker()),
-                Optional.ofNullable(details.id()),
-                Optional.ofNullable(details.addr()),
+                member.map(Member::id),
+                member.map(Member::addr),
                 Optional.ofNullable(details.topic()),
                 Optional.ofNullable(details.peer()),
                 details.text(),
                 Optional.ofNullable(details.reason()),
                 Optional.ofNullable(details.queues()),
-                Optional.ofNullable(details.zone()),
-                Optional.ofNullable(details.lastSeen()),
-                details.outOfService() ? Optional.of(true) : Optional.empty());
+                member.map(Member::zone),
+                member.map(Member::lastSeen),
+                member.map(Member::outOfService).filter(Boolean::booleanValue));
     }
 }

@@ -66,26 +66,6 @@ public record EventDetails(
         return new EventDetails(kind, null, null, null, null, null, text, null, null);
     }
 
-    public @Nullable Long id() {
-        return member == null ? null : member.id();
-    }
-
-    public @Nullable String addr() {
-        return member == null ? null : member.addr();
-    }
-
-    public @Nullable String zone() {
-        return member == null ? null : member.zone();
-    }
-
-    public @Nullable Instant lastSeen() {
-        return member == null ? null : member.lastSeen();
-    }
-
-    public boolean outOfService() {
-        return member != null && member.outOfService();
-    }
-
     /** Returns a copy with the given broker. */
     public EventDetails broker(BrokerLiveInfo broker) {
         return broker(broker, null, false);

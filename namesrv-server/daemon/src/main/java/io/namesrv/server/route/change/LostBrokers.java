@@ -161,20 +161,21 @@ public final class LostBrokers {
     /** Threads can publish changes in another order than they made them, so the tables must confirm a new event. */
     private void apply(Event event, boolean restored) {
         EventDetails details = event.details();
-        if (details.broker() == null || details.id() == null || details.addr() == null) {
+        EventDetails.Member affected = details.member();
+        if (details.broker() == null || affected == null) {
             return;
         }
-        MemberKey member = new MemberKey(details.broker(), details.addr());
+        MemberKey member = new MemberKey(details.broker(), affected.addr());
         switch (details.kind()) {
             case BROKER_REGISTERED, BROKER_CHANGED, BROKER_RECOVERED, BROKER_BORROWED -> {
                 if (restored || isRegistered(member)) {
                     removeExpired(event.at());
-                    registered(member, details.id(), event);
+                    registered(member, affected.id(), event);
                 }
             }
             case BROKER_UNREGISTERED, BROKER_CONNECTION_CLOSED, BROKER_EVICTED -> {
                 if (restored || !isRegistered(member)) {
-                    removed(member, details.id(), event);
+                    removed(member, affected.id(), event);
                 }
             }
             case BROKER_DISMISSED -> {
@@ -251,17 +252,17 @@ public final class LostBrokers {
     }
 
     private static LostBroker describe(MemberKey member, long id, RemovalReason reason, Event event) {
-        EventDetails details = event.details();
+        EventDetails.Member affected = Objects.requireNonNull(event.details().member());
         return new LostBroker(
-                Objects.requireNonNullElse(details.cluster(), ""),
+                Objects.requireNonNullElse(event.details().cluster(), ""),
                 member.group(),
                 id,
                 member.address(),
-                Objects.requireNonNullElse(details.zone(), ""),
+                Objects.requireNonNullElse(affected.zone(), ""),
                 reason,
                 event.at(),
-                Objects.requireNonNullElse(details.lastSeen(), event.at()),
-                details.outOfService());
+                Objects.requireNonNullElse(affected.lastSeen(), event.at()),
+                affected.outOfService());
     }
 
     private void removed(MemberKey member, long id, Event event) {
