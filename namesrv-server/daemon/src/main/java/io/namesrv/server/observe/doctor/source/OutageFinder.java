@@ -169,27 +169,18 @@ public final class OutageFinder {
         List<Observation> all = new ArrayList<>();
         sources.anomalies()
                 .rejections()
-                .forEach((broker, cause) ->
-                        all.add(new Observation(broker, Kind.REJECTED, now, now, 0, cause, isOutOfService(broker))));
+                .forEach((broker, cause) -> all.add(undated(broker, Kind.REJECTED, cause, now)));
         List<LostBroker> lostBrokers = sources.removals().brokers().list();
         Stream.concat(
                         brokers.stream().map(BrokerIdentity::of),
                         lostBrokers.stream().map(OutageFinder::identityOf))
                 .forEach(broker -> sources.anomalies()
                         .heartbeatDenial(broker)
-                        .ifPresent(cause -> all.add(
-                                new Observation(broker, Kind.REJECTED, now, now, 0, cause, isOutOfService(broker)))));
+                        .ifPresent(cause -> all.add(undated(broker, Kind.REJECTED, cause, now))));
         for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
             // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
             if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
-                all.add(new Observation(
-                        BrokerIdentity.of(entry.broker().broker()),
-                        Kind.BORROWED,
-                        now,
-                        now,
-                        HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
-                        entry.peer(),
-                        isOutOfService(BrokerIdentity.of(entry.broker()))));
+                all.add(undated(BrokerIdentity.of(entry.broker()), Kind.BORROWED, entry.peer(), now));
             }
         }
         intervals.observe(brokers);
@@ -205,6 +196,12 @@ public final class OutageFinder {
                     lost.outOfService()));
         }
         return all;
+    }
+
+    /** Describes a rejected or borrowed broker, whose outage has no known start. */
+    private Observation undated(BrokerIdentity broker, Kind kind, String detail, Instant now) {
+        return new Observation(
+                broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, isOutOfService(broker));
     }
 
     private boolean isOutOfService(BrokerIdentity broker) {
