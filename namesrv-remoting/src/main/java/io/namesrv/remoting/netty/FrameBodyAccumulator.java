@@ -1,6 +1,9 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.protocol.BodyPool;
+import io.namesrv.remoting.protocol.HeaderCodec;
+import io.namesrv.remoting.protocol.HeaderLimits;
+import io.namesrv.remoting.protocol.MalformedHeaderException;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.netty.buffer.ByteBuf;
@@ -31,12 +34,8 @@ final class FrameBodyAccumulator {
         this.bodyLength = bodyLength;
     }
 
-    SerializeType serializeType() {
-        return serializeType;
-    }
-
-    byte[] header() {
-        return header;
+    RemotingCommand decodeHeader(HeaderLimits limits) throws MalformedHeaderException {
+        return HeaderCodec.of(serializeType, limits).decode(header, new byte[0]);
     }
 
     /**

@@ -198,7 +198,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
             return;
         }
         int type = in.getByte(start + LENGTH_BYTES) & 0xFF;
-        int headerLength = in.getUnsignedMedium(start + LENGTH_BYTES + 1);
+        int headerLength = headerLength(in);
         if (type > SerializeType.ROCKETMQ.code()) {
             failConnection(ctx, in, "unknown header type " + type);
         } else if (headerLength > headerMaxLength) {
@@ -229,39 +229,27 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * peers must be rejected immediately.
      */
     private boolean isRegistration(ByteBuf in) {
-        int offset = LENGTH_BYTES + HEADER_WORD_BYTES;
-        int headerLength = in.readableBytes() < offset ? -1 : in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
-        if (headerLength < 0 || headerLength > Math.min(headerMaxLength, in.readableBytes() - offset)) {
-            return false;
-        }
-        RemotingCommand request = peekHeader(in, headerLength, headerLimits);
+        RemotingCommand request = peekHeader(in, headerMaxLength, headerLimits);
         return request != null && request.code() == RequestCode.REGISTER_BROKER;
     }
 
     /** Returns whether unchecked bytes can be the incomplete start of a frame whose header has at most this length. */
     static boolean isPartialHeader(ByteBuf in, int maximumLength) {
         int available = in.readableBytes() - LENGTH_BYTES - HEADER_WORD_BYTES;
-        if (available < 0) {
-            return true;
-        }
-        int headerLength = in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
-        return available < headerLength && headerLength <= maximumLength;
+        return available < 0 || (available < headerLength(in) && headerLength(in) <= maximumLength);
     }
 
-    /** Decodes the header at the start of unchecked bytes without consuming it. Returns null if there is none. */
-    static @Nullable RemotingCommand peekHeader(ByteBuf in) {
-        int available = in.readableBytes() - LENGTH_BYTES - HEADER_WORD_BYTES;
-        if (available <= 0) {
+    private static int headerLength(ByteBuf in) {
+        return in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
+    }
+
+    /** Decodes the next header without consuming it. Returns null if it is incomplete, too long or malformed. */
+    static @Nullable RemotingCommand peekHeader(ByteBuf in, int maximumLength, HeaderLimits limits) {
+        if (isPartialHeader(in, maximumLength) || headerLength(in) > maximumLength) {
             return null;
         }
-        int headerLength = in.getUnsignedMedium(in.readerIndex() + LENGTH_BYTES + 1);
-        return headerLength <= available ? peekHeader(in, headerLength, HeaderLimits.DEFAULT) : null;
-    }
-
-    /** Decodes the header of the next frame without consuming it. Returns null if the header is malformed. */
-    static @Nullable RemotingCommand peekHeader(ByteBuf in, int headerLength, HeaderLimits limits) {
         boolean json = in.getByte(in.readerIndex() + LENGTH_BYTES) == SerializeType.JSON.code();
-        byte[] header = ByteBufUtil.getBytes(in, in.readerIndex() + LENGTH_BYTES + HEADER_WORD_BYTES, headerLength);
+        byte[] header = ByteBufUtil.getBytes(in, in.readerIndex() + LENGTH_BYTES + HEADER_WORD_BYTES, headerLength(in));
         try {
             return HeaderCodec.of(json ? SerializeType.JSON : SerializeType.ROCKETMQ, limits)
                     .decode(header, new byte[0]);
@@ -319,8 +307,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         ByteBuf remaining = frame.append(in);
         if (frame.isComplete() && !paused) {
             try {
-                RemotingCommand header =
-                        HeaderCodec.of(frame.serializeType(), headerLimits).decode(frame.header(), new byte[0]);
+                RemotingCommand header = frame.decodeHeader(headerLimits);
                 RemotingCommand command = frame.attachBody(header, listener.bodyPool(header));
                 largeFrame = null;
                 onFrameComplete(command, frame.contentBytes());

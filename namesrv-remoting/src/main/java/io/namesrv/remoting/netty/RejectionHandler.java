@@ -3,6 +3,7 @@ package io.namesrv.remoting.netty;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -56,7 +57,7 @@ final class RejectionHandler extends ByteToMessageDecoder {
             return;
         }
         ByteBuf payload = in.slice().skipBytes(proxyHeaderBytes(in));
-        RequestHeader request = FrameDecoder.peekHeader(payload);
+        RequestHeader request = FrameDecoder.peekHeader(payload, payload.readableBytes(), HeaderLimits.DEFAULT);
         if (request != null || TlsDetector.isHandshake(payload)) {
             ctx.fireUserEventTriggered(new RejectedConnection(cause, detail, request));
             close(ctx, detail);

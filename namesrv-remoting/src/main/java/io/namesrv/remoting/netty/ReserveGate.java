@@ -1,5 +1,6 @@
 package io.namesrv.remoting.netty;
 
+import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;
@@ -26,8 +27,6 @@ final class ReserveGate extends ByteToMessageDecoder {
     }
 
     private static final long DEADLINE_MILLIS = 2000;
-    private static final int TYPE_OFFSET = 4;
-    private static final int HEADER_OFFSET = 8;
     private static final int HEADER_MAX_BYTES = 4 << 10;
 
     private final CompletableFuture<?> displaced;
@@ -66,14 +65,8 @@ final class ReserveGate extends ByteToMessageDecoder {
             in.skipBytes(in.readableBytes());
             return;
         }
-        if (in.readableBytes() < HEADER_OFFSET) {
-            return;
-        }
-        int headerLength = in.getUnsignedMedium(in.readerIndex() + TYPE_OFFSET + 1);
-        if (headerLength > HEADER_MAX_BYTES) {
-            reject(null);
-        } else if (in.readableBytes() >= HEADER_OFFSET + headerLength) {
-            RemotingCommand request = FrameDecoder.peekHeader(in);
+        if (!FrameDecoder.isPartialHeader(in, HEADER_MAX_BYTES)) {
+            RemotingCommand request = FrameDecoder.peekHeader(in, HEADER_MAX_BYTES, HeaderLimits.DEFAULT);
             if (request != null && listener.tryAdmit(request)) {
                 admit(ctx);
             } else {
