@@ -24,9 +24,6 @@ final class FrameThrottle {
     private @Nullable Future<?> progressCheck;
     private boolean waiting;
 
-    /** Whether the current frame has had to wait. */
-    private boolean delayed;
-
     /** The size of the current frame; 0 if no large frame is incomplete. */
     private int frameBytes;
 
@@ -75,8 +72,7 @@ final class FrameThrottle {
         scheduler.add(requested);
         if (!requested.isGranted()) {
             cancelCheck();
-            if (!delayed) {
-                delayed = true;
+            if (!connection.delay.isFrameWaiting()) {
                 connection.delay.beginFrameWait(firstByteNanos);
             }
             setWaiting(true);
@@ -101,8 +97,7 @@ final class FrameThrottle {
         }
         frameBytes = 0;
         cancelCheck();
-        if (delayed) {
-            delayed = false;
+        if (connection.delay.isFrameWaiting()) {
             connection.delay.endFrameWait();
         }
         if (ticket == null) {
