@@ -34,11 +34,7 @@ public final class NamesrvMetrics {
     private boolean jvmRegistered;
 
     public void gauge(String name, String help, DoubleSupplier value) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .callback(series -> series.call(value.getAsDouble()))
-                .register(registry);
+        gauge(name, help, List.of(), () -> Map.of(List.of(), value.getAsDouble()));
     }
 
     /** Registers a gauge with one series per label value. */
