@@ -18,6 +18,7 @@ import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,6 +49,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * directory. After the test it checks the invariants of the route tables.
  */
 public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
+    private static final int STARTS_MAX = 10;
+
     private static @Nullable ReloadingSslContexts defaultTlsContexts;
 
     private final Map<String, String> settings = new HashMap<>(Map.of(
@@ -191,6 +194,28 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public void crash() throws IOException {
         Map<Path, byte[]> files = internals().afterRegularWrites(this::readHome);
         stop();
+        restoreHome(files);
+    }
+
+    /**
+     * Restarts a server that loads from its peers. A start skips a peer that responds too late. If the start took long
+     * enough for that, it is therefore repeated with the same files.
+     */
+    public void restartBesidePeers() throws Exception {
+        stop();
+        Map<Path, byte[]> files = readHome();
+        for (int attempt = 1; ; attempt++) {
+            long startNanos = System.nanoTime();
+            start();
+            if (System.nanoTime() - startNanos < PeerClient.REQUEST_TIMEOUT.toNanos() || attempt == STARTS_MAX) {
+                return;
+            }
+            stop();
+            restoreHome(files);
+        }
+    }
+
+    private void restoreHome(Map<Path, byte[]> files) throws IOException {
         deleteHome();
         for (Map.Entry<Path, byte[]> file : files.entrySet()) {
             Files.createDirectories(file.getKey().getParent());

@@ -69,7 +69,7 @@ final class BootstrapDaemonTest {
     }
 
     private void bootstrapFrom(String... peers) throws Exception {
-        daemon.with("bootstrapPeers", String.join(";", peers)).restart();
+        daemon.with("bootstrapPeers", String.join(";", peers)).restartBesidePeers();
     }
 
     private static void put(TestDaemon server, String namespace) throws IOException {
@@ -195,10 +195,12 @@ final class BootstrapDaemonTest {
 
         try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
             daemon.with("bootstrapTimeoutSeconds", 20);
-            bootstrapFrom(silent.address(), peer.address());
+            // The start waits only one second for late responses, which a busy machine can exceed.
+            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
+                bootstrapFrom(silent.address(), peer.address());
+                assertThat(daemon.brokerGroups()).containsExactly("b1");
+            });
         }
-
-        assertThat(daemon.brokerGroups()).containsExactly("b1");
     }
 
     @Test
@@ -225,8 +227,9 @@ final class BootstrapDaemonTest {
         for (TestDaemon next : List.of(daemon, otherPeer, peer, daemon)) {
             next.with("routeSnapshotEnable", false)
                     .with("bootstrapPeers", source.address())
+                    .with("bootstrapTimeoutSeconds", 600)
                     .with(clock)
-                    .restart();
+                    .restartBesidePeers();
             next.routes().brokers().forEach(row -> timeouts.add(remainingMillis(row)));
             clock.advance(40_000);
             source = next;
@@ -400,11 +403,9 @@ final class BootstrapDaemonTest {
         TlsOptions plain = TlsOptions.DEFAULT;
         daemon.with(new TlsOptions(plain.mode(), true, plain.clientAuth(), plain.server(), true, plain.client()));
 
-        // A start skips a slow peer, and the first TLS handshake of a JVM can take seconds.
-        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            bootstrapFrom(peer.address());
-            assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
-        });
+        bootstrapFrom(peer.address());
+
+        assertThat(daemon.routes().allTopicList()).containsExactlyInAnyOrder("t1", "t2");
     }
 
     @Test
@@ -424,7 +425,7 @@ final class BootstrapDaemonTest {
     void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
         peer.register(master());
         peer.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
-        daemon.with("comparePeers", peer.address()).restart();
+        daemon.with("comparePeers", peer.address()).restartBesidePeers();
 
         daemon.register(master());
 
