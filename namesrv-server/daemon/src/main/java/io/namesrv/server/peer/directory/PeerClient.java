@@ -53,10 +53,6 @@ public final class PeerClient {
     private final ManagedConnection connection;
     private final Duration timeout;
 
-    PeerClient(ManagedConnection connection) {
-        this(connection, REQUEST_TIMEOUT);
-    }
-
     public PeerClient(ManagedConnection connection, Duration timeout) {
         this.connection = connection;
         this.timeout = timeout;

@@ -99,7 +99,8 @@ final class PeerConnections implements AutoCloseable {
 
     synchronized PeerClient to(String address) throws IOException {
         RemotingClient open = open();
-        return peers.computeIfAbsent(address, key -> new PeerClient(open.connection(address)));
+        return peers.computeIfAbsent(
+                address, key -> new PeerClient(open.connection(address), PeerClient.REQUEST_TIMEOUT));
     }
 
     /** Closes all connections. The next query opens a new one, and looks up the name of its peer again. */
