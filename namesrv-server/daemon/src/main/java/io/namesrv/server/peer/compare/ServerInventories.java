@@ -82,16 +82,7 @@ public record ServerInventories(
                 responding, ServerProbe::topicList, DifferenceKind.UNANSWERED, "its topic list", missing::add);
         Map<String, Integer> counts = new LinkedHashMap<>();
         topics.forEach((server, list) -> counts.put(server, list.size()));
-        return new ServerInventories(
-                responding,
-                aliases,
-                descriptions,
-                unreachable,
-                clusters,
-                new TopicPresence(topics),
-                counts,
-                orderConfs,
-                missing);
+        return withTopics(new TopicPresence(topics), counts, missing);
     }
 
     /**
@@ -101,8 +92,12 @@ public record ServerInventories(
     ServerInventories withTopicCount(int count) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         responding.forEach(server -> counts.put(server.address(), count));
+        return withTopics(listing, counts, missingData);
+    }
+
+    private ServerInventories withTopics(TopicPresence topics, Map<String, Integer> counts, List<Difference> missing) {
         return new ServerInventories(
-                responding, aliases, descriptions, unreachable, clusters, listing, counts, orderConfs, missingData);
+                responding, aliases, descriptions, unreachable, clusters, topics, counts, orderConfs, missing);
     }
 
     /** Returns the number of topics that at least one server has. */
