@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.compare;
 
 import io.namesrv.server.client.RouteAnswer;
+import io.namesrv.server.peer.directory.RouteParseCache;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

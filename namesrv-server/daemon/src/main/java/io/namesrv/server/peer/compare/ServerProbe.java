@@ -12,6 +12,7 @@ import io.namesrv.server.client.RestoredWritePerm;
 import io.namesrv.server.client.RouteAnswer;
 import io.namesrv.server.client.RouteVersion;
 import io.namesrv.server.client.ServerDescription;
+import io.namesrv.server.peer.directory.RouteParseCache;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;

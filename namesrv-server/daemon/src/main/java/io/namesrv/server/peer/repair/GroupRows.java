@@ -9,9 +9,8 @@ import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.server.client.ResponseBodyParser;
+import io.namesrv.server.peer.directory.RouteParseCache;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,18 +31,13 @@ import java.util.stream.IntStream;
 final class GroupRows {
     private static final int QUEUE_BYTES = 8;
     private static final int MAPPING_BYTES = 100;
-    private static final int PARSED_BYTES_MAX = 4 << 20;
 
     private record Rows(List<String> topics, List<TopicQueueEntry> queues, List<TopicQueueMappingInfo> mappings) {}
 
     private final Map<String, Rows> groups = new HashMap<>();
     private final Map<String, List<String>> filterServers = new HashMap<>();
     private final Map<QueueData, TopicQueueEntry> sharedEntries = new HashMap<>();
-
-    /** route response body → its queues. Many topics have the same route, which is parsed only once. */
-    private final Map<ByteBuffer, List<TopicQueueEntry>> parsed = new HashMap<>();
-
-    private long parsedBytes;
+    private final RouteParseCache routes = new RouteParseCache();
     private long remainingBytes;
 
     GroupRows(Set<String> names, RouteTableLimits limits) {
@@ -64,24 +58,16 @@ final class GroupRows {
 
     /** Adds the response to an ordinary route query. Used for peers such as Apache's server. */
     void addRoute(String topic, byte[] routeBody) throws IOException {
-        List<TopicQueueEntry> queues = parsed.get(ByteBuffer.wrap(routeBody));
-        if (queues == null) {
-            TopicRouteData route = ResponseBodyParser.topicRoute(routeBody).data();
-            addMappings(route.topicQueueMappingByBroker().values());
-            for (Map.Entry<String, List<String>> servers :
-                    route.filterServerTable().entrySet()) {
-                addFilterServers(servers.getKey(), servers.getValue());
-            }
-            queues = route.queueDatas().stream()
-                    .filter(data -> groups.containsKey(data.brokerName()))
-                    .map(data -> sharedEntries.computeIfAbsent(
-                            data, same -> new TopicQueueEntry(data, TopicQueueEntry.PermOverride.NONE)))
-                    .toList();
-            parsedBytes += routeBody.length;
-            if (parsedBytes <= PARSED_BYTES_MAX) {
-                parsed.put(ByteBuffer.wrap(routeBody), queues);
-            }
+        TopicRouteData route = routes.parse(routeBody).data();
+        addMappings(route.topicQueueMappingByBroker().values());
+        for (Map.Entry<String, List<String>> servers : route.filterServerTable().entrySet()) {
+            addFilterServers(servers.getKey(), servers.getValue());
         }
+        List<TopicQueueEntry> queues = route.queueDatas().stream()
+                .filter(data -> groups.containsKey(data.brokerName()))
+                .map(data -> sharedEntries.computeIfAbsent(
+                        data, same -> new TopicQueueEntry(data, TopicQueueEntry.PermOverride.NONE)))
+                .toList();
         add(topic, queues);
     }
 

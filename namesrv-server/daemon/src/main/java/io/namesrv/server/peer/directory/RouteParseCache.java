@@ -1,4 +1,4 @@
-package io.namesrv.server.peer.compare;
+package io.namesrv.server.peer.directory;
 
 import io.namesrv.server.client.ResponseBodyParser;
 import io.namesrv.server.client.TopicRoute;
@@ -11,7 +11,7 @@ import java.util.zip.CRC32C;
  * Parses equal route responses only once. Most servers return the same bytes for a topic, and most topics of a cluster
  * have the same route. Thread-safe.
  */
-final class RouteParseCache {
+public final class RouteParseCache {
     /** The cache is cleared when the cached bodies exceed this size. */
     private static final int BYTES_MAX = 2 << 20;
 
@@ -24,7 +24,7 @@ final class RouteParseCache {
     private long bytes;
 
     /** See {@link ResponseBodyParser#topicRoute}. */
-    synchronized TopicRoute parse(byte[] body) {
+    public synchronized TopicRoute parse(byte[] body) {
         CRC32C checksum = new CRC32C();
         checksum.update(body);
         Entry cached = entries.get(checksum.getValue());
