@@ -28,7 +28,8 @@ public final class DoctorCommand extends AdminCommand {
                 String headline = problems.outage()
                         .map(outage -> ". " + outage.headline().text() + ".")
                         .orElse("");
-                ProblemPrinter.counts(problems, headline).ifPresent(terminal()::line);
+                ProblemPrinter.counts(problems, headline)
+                        .ifPresent(counts -> terminal().paragraph("", counts));
             }
         }
         return report.total() == 0 ? ExitCode.SUCCESS : ExitCode.FAILURE;

@@ -62,7 +62,7 @@ public final class ExplainCommand extends AdminCommand {
 
     private void printVerdict(Verdict verdict, ProblemPrinter printer) {
         AnsiStyle style = verdict.severity().map(ProblemPrinter::styleOf).orElse(AnsiStyle.GOOD);
-        verdict.sentences().forEach(sentence -> terminal().line(new StyledText(sentence.text(), style)));
+        verdict.sentences().forEach(sentence -> terminal().paragraph("", new StyledText(sentence.text(), style)));
         if (verdict.similar().size() > 1) {
             terminal().line("Similar topics: " + String.join(", ", verdict.similar()));
         }

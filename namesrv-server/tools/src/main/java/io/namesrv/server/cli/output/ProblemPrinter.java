@@ -86,16 +86,16 @@ public final class ProblemPrinter {
     }
 
     private void printOutage(OutageSummary outage, Instant now) {
-        terminal.line(
+        terminal.paragraph(
                 new StyledText("OUTAGE ", AnsiStyle.BAD),
                 new StyledText(outage.headline().text() + ".", AnsiStyle.HEADING));
-        terminal.line("  Cause:    " + outage.diagnosis().cause().text());
-        terminal.line("  Since:    " + outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
-        terminal.line("  Evidence: " + outage.diagnosis().evidence().text());
+        terminal.paragraph("  Cause:    ", outage.diagnosis().cause().text());
+        terminal.paragraph("  Since:    ", outage.since().truncatedTo(ChronoUnit.SECONDS) + age(outage.since(), now));
+        terminal.paragraph("  Evidence: ", outage.diagnosis().evidence().text());
         if (!outage.routing().text().isEmpty()) {
-            terminal.line("  Routes:   " + outage.routing().text());
+            terminal.paragraph("  Routes:   ", outage.routing().text());
         }
-        terminal.line("  Action:   " + outage.advice().text());
+        terminal.paragraph("  Action:   ", outage.advice().text());
         outage.commands().forEach(this::printCommand);
         terminal.line("");
     }
@@ -115,8 +115,8 @@ public final class ProblemPrinter {
                 .collect(Collectors.groupingBy(Problem::advice, LinkedHashMap::new, Collectors.toList()));
         byAdvice.forEach((advice, similar) -> {
             similar.forEach(problem -> printProblem(problem, now));
-            terminal.line("  Effect: " + first.meaning());
-            terminal.line("  Action: " + advice);
+            terminal.paragraph("  Effect: ", first.meaning());
+            terminal.paragraph("  Action: ", advice);
             List<String> commands = similar.stream()
                     .flatMap(problem -> problem.commands().stream())
                     .distinct()
@@ -130,8 +130,7 @@ public final class ProblemPrinter {
     private void printProblem(Problem problem, Instant now) {
         // An earlier release sends no start.
         String age = problem.since().equals(Instant.EPOCH) ? "" : age(problem.since(), now);
-        terminal.line(
-                "  ", new StyledText(problem.cause().text(), AnsiStyle.HEADING), new StyledText(age, AnsiStyle.FAINT));
+        terminal.paragraph("  ", new StyledText(problem.cause().text() + age, AnsiStyle.HEADING));
         if (!problem.affected().isEmpty()) {
             // The server may have cut a list that reaches its limit, so such a list always ends with an ellipsis.
             List<String> shown = problem.affected().stream()

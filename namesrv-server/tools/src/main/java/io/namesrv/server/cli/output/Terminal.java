@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.stream.Stream;
@@ -97,7 +98,7 @@ public final class Terminal {
         return terminal && !full;
     }
 
-    /** Returns the width that tables should not exceed. */
+    /** Returns the width that tables and paragraphs should not exceed. */
     int width() {
         return isBrief() ? width : Integer.MAX_VALUE;
     }
@@ -119,6 +120,14 @@ public final class Terminal {
             line.append(colours ? text.style().apply(text.text()) : text.text());
         }
         out.append(line).append('\n');
+    }
+
+    /** Prints a label and a text. At a terminal, the text is wrapped between words, and stays right of the label. */
+    public void paragraph(Object label, Object text) {
+        int indent = StyledText.of(label).width();
+        List<StyledText> lines = StyledText.of(text).wrap(width() - indent);
+        line(label, lines.get(0));
+        lines.stream().skip(1).forEach(part -> line(" ".repeat(indent), part));
     }
 
     /** Prints a line with a list of names, which {@link #line} would truncate as one text. */

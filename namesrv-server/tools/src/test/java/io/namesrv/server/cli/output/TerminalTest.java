@@ -58,6 +58,21 @@ final class TerminalTest {
     }
 
     @Test
+    void paragraph_is_wrapped_between_words_only_at_a_terminal() {
+        String text = "杭州-订单-02 at 10.0.0.1:10911 is lost";
+
+        terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "34"))
+                .paragraph("Cause: ", text);
+        terminal(Map.of("COLUMNS", "34")).paragraph("Cause: ", text);
+
+        assertThat(printed()).isEqualTo("""
+                Cause: 杭州-订单-02 at
+                       10.0.0.1:10911 is lost
+                Cause: 杭州-订单-02 at 10.0.0.1:10911 is lost
+                """);
+    }
+
+    @Test
     void columns_are_aligned_and_numbers_right_aligned() {
         new Table("NAME", ">COUNT", "LAST")
                 .row("a", 7, "x")

@@ -151,7 +151,7 @@ class LongListsDaemonTest extends ProblemsFixture {
                 .contains("    t199", "    and 10 more");
         assertThat(atTerminal("impact b1 --full")).contains("    t209");
         assertThat(atTerminal("doctor"))
-                .hasSizeLessThan(24)
+                .hasSizeLessThan(30)
                 .contains("  and 108 more findings (--full shows up to 100)")
                 .endsWith("111 risks");
         assertThat(atTerminal("doctor --full"))
@@ -193,6 +193,17 @@ class LongListsDaemonTest extends ProblemsFixture {
         daemon.register(broker(1, "orders").cluster("c".repeat(60)));
 
         assertThat(atTerminal(command)).hasSizeGreaterThan(1).allMatch(line -> line.length() <= 80);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"status", "doctor", "explain own1"})
+    void only_the_commands_of_a_report_exceed_80_columns(String command) throws Exception {
+        registerWithOwnTopics(1, 4);
+        daemon.request(broker(1).unregister());
+
+        await().untilAsserted(() -> assertThat(atTerminal(command))
+                .anyMatch(line -> line.contains("cannot send to own1"))
+                .allMatch(line -> line.length() <= 80 || line.startsWith("    mqadmin ")));
     }
 
     @Test
