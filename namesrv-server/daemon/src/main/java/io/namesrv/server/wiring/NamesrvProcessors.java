@@ -37,10 +37,8 @@ import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.request.registration.RegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationProcessor;
-import io.namesrv.server.request.registration.RegistrationRejection;
 import io.namesrv.server.request.registration.RegistrationResponder;
 import io.namesrv.server.request.usage.MissingTopicsField;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Creates the request processors and assigns them to the request codes. */
@@ -56,7 +54,6 @@ final class NamesrvProcessors {
     private final PauseGuard pauseGuard;
     private final AdminOperations operations;
     private final RegistrationAnomalies anomalies;
-    private final Consumer<RegistrationRejection> rejectionCounter;
     private final RegistrationResponder responder;
     private final PeerQueryDispatcher peerQueries;
 
@@ -80,7 +77,7 @@ final class NamesrvProcessors {
         this.changes = new RejectedChangeAuditor(access, context.eventLog());
         this.pauseGuard = new PauseGuard(context.clocks().brokers());
         this.anomalies = new RegistrationAnomalies(state.routes(), context.clock());
-        this.rejectionCounter = RequestMetrics.registerRejections(context.metrics());
+        var rejectionCounter = RequestMetrics.registerRejections(context.metrics());
         this.responder = new RegistrationResponder(
                 state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionCounter, anomalies);
         this.peerQueries = new PeerQueryDispatcher(context, state, routeModule, startupGate, groupStates);
@@ -131,8 +128,7 @@ final class NamesrvProcessors {
                 rules,
                 bodies,
                 new CompressedRegistrationDecoder(bodies, config.get(LimitKeys.BODY_MAX_DECOMPRESSED)),
-                config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis(),
-                rejectionCounter);
+                config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis());
         var registration = new RegistrationProcessor(
                 state.routes(),
                 context.dynamicConfig(),

@@ -12,7 +12,6 @@ import io.namesrv.server.protocol.RequestHeaders.RegisterBroker;
 import io.namesrv.server.request.registration.RegistrationBodyParser.Body;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Decodes and validates a registration (103). The decoder either returns a complete {@link Registration} or rejects the
@@ -29,25 +28,21 @@ public final class RegistrationDecoder {
     private final RegistrationBodyParser bodyParser;
     private final CompressedRegistrationDecoder compressedDecoder;
     private final long defaultTimeoutMillis;
-    private final Consumer<RegistrationRejection> rejections;
 
     /**
      * Creates the decoder.
      *
      * @param defaultTimeoutMillis the heartbeat timeout of brokers that do not specify one
-     * @param rejections called with the reason when this decoder rejects a registration
      */
     public RegistrationDecoder(
             NameValidator validator,
             RegistrationBodyParser bodyParser,
             CompressedRegistrationDecoder compressedDecoder,
-            long defaultTimeoutMillis,
-            Consumer<RegistrationRejection> rejections) {
+            long defaultTimeoutMillis) {
         this.validator = validator;
         this.bodyParser = bodyParser;
         this.compressedDecoder = compressedDecoder;
         this.defaultTimeoutMillis = defaultTimeoutMillis;
-        this.rejections = rejections;
     }
 
     /**
@@ -69,7 +64,7 @@ public final class RegistrationDecoder {
         requireValid("__ZONE_NAME", validator.checkText(header.zoneName()));
         RemotingCommand command = request.command();
         if (!request.fingerprint().isIntact()) {
-            throw reject(RegistrationRejection.CRC, "crc32 not match");
+            throw reject("crc32 not match");
         }
         Body body = command.readBody(content -> decodeBody(header, content, command.version(), reservation));
         return new Registration(
@@ -86,14 +81,13 @@ public final class RegistrationDecoder {
                 body.filterServers());
     }
 
-    private void requireValid(String field, Optional<String> violation) throws RemotingCommandException {
+    private static void requireValid(String field, Optional<String> violation) throws RemotingCommandException {
         if (violation.isPresent()) {
-            throw reject(RegistrationRejection.INVALID, "the custom field <" + field + "> " + violation.get());
+            throw reject("the custom field <" + field + "> " + violation.get());
         }
     }
 
-    private RemotingCommandException reject(RegistrationRejection reason, String remark) {
-        rejections.accept(reason);
+    private static RemotingCommandException reject(String remark) {
         return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, remark);
     }
 
@@ -115,7 +109,7 @@ public final class RegistrationDecoder {
                     : bodyParser.parseWrapped(content, reservation);
         } catch (JsonFormatException e) {
             String hint = header.compressed() ? " (sent as compressed)" : "";
-            throw reject(RegistrationRejection.INVALID, "the body cannot be read" + hint + ": " + e.getMessage());
+            throw reject("the body cannot be read" + hint + ": " + e.getMessage());
         }
     }
 

@@ -125,7 +125,8 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
         try {
             registration = decoder.decode(request, reservation);
         } catch (RemotingCommandException e) {
-            responder.reportRejection(e.remark(), request.broker(), connection);
+            var reason = request.fingerprint().isIntact() ? RegistrationRejection.INVALID : RegistrationRejection.CRC;
+            responder.recordRejection(reason, e.remark(), request.broker(), connection);
             keepAlive(request.broker(), connection);
             throw e;
         }

@@ -152,18 +152,11 @@ public final class RegistrationResponder {
 
     void recordRejection(RegistrationRejection reason, String cause, BrokerIdentity broker, Connection connection) {
         rejections.accept(reason);
-        reportRejection(cause, broker, connection);
-    }
-
-    /**
-     * Logs a rejection and records an event for it. Log lines and events are rate-limited, because a rejected broker
-     * can retry immediately.
-     */
-    void reportRejection(String cause, BrokerIdentity broker, Connection connection) {
         anomalies.recordRejection(broker, cause);
         logRejection(cause, broker, connection);
     }
 
+    /** Logs a rejection and records its event. Both are rate-limited, because a broker can retry immediately. */
     private void logRejection(String cause, BrokerIdentity broker, Connection connection) {
         if (warn(
                 "register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause) + '"', broker, connection)) {

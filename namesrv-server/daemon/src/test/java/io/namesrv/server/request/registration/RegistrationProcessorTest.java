@@ -66,11 +66,7 @@ class RegistrationProcessorTest {
     private final RegistrationBodyParser parser =
             new RegistrationBodyParser(new NameValidator(TestConfig.of()), 32, 64);
     private final RegistrationDecoder decoder = Mockito.spy(new RegistrationDecoder(
-            new NameValidator(TestConfig.of()),
-            parser,
-            new CompressedRegistrationDecoder(parser, 4 << 20),
-            120_000,
-            rejections::add));
+            new NameValidator(TestConfig.of()), parser, new CompressedRegistrationDecoder(parser, 4 << 20), 120_000));
     private final GlobalInboundQuota quota = new GlobalInboundQuota(0, "");
     private DynamicConfig config;
     private RegistrationProcessor processor;
