@@ -23,7 +23,6 @@ import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.change.RouteEventRecorder;
 import io.namesrv.server.route.change.VersionTimestamps;
 import io.namesrv.server.route.liveness.SilenceMonitor;
-import io.namesrv.server.route.view.AddressViews;
 import java.util.List;
 
 /**
@@ -57,13 +56,12 @@ public record RouteModule(
         KVConfigManager kvConfig = state.kvConfig();
         long heapMax = Runtime.getRuntime().maxMemory();
         RouteEpoch epoch = new RouteEpoch(context.wallClock());
-        RouteQueryService queryService =
-                new RouteQueryService(routes, kvConfig, context.dynamicConfig(), epoch, new AddressViews());
+        RouteQueryService queryService = new RouteQueryService(routes, kvConfig, context.dynamicConfig(), epoch);
         RouteWatchers watchers =
                 new RouteWatchers(routes, queryService, context.executors().routes(), context.config());
         VersionTimestamps timestamps = new VersionTimestamps(context.wallClock());
-        RemovalHistory removals =
-                new RemovalHistory(routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
+        RemovalHistory removals = RemovalHistory.create(
+                routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
         DrainHistory drains =
                 new DrainHistory(routes, state.keyTimes(), context.clocks().steady());
         RouteChangePublisher changePublisher = new RouteChangePublisher(

@@ -39,20 +39,15 @@ public final class RouteQueryService {
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
     private final RouteEpoch epoch;
-    private final AddressViews views;
+    private final AddressViews views = new AddressViews();
     private final WriteStops writeStops;
 
     public RouteQueryService(
-            RouteInfoManager routes,
-            KVConfigManager kvConfig,
-            DynamicConfig config,
-            RouteEpoch epoch,
-            AddressViews views) {
+            RouteInfoManager routes, KVConfigManager kvConfig, DynamicConfig config, RouteEpoch epoch) {
         this.routes = routes;
         this.kvConfig = kvConfig;
         this.config = config;
         this.epoch = epoch;
-        this.views = views;
         this.writeStops = new WriteStops(kvConfig);
     }
 

@@ -12,37 +12,19 @@ import java.util.Set;
  * The brokers and topics that were removed from the route tables. The history is separate from the event log, because
  * the restart of a large cluster can produce more events than the log stores.
  */
-public final class RemovalHistory {
-    private final LostBrokers brokers;
-    private final RemovedTopics topics;
-    private final PlannedWork plannedWork;
-    private final MasterCrashes crashes = new MasterCrashes();
+public record RemovalHistory(
+        LostBrokers brokers, RemovedTopics topics, PlannedWork plannedWork, MasterCrashes crashes) {
 
     /**
      * Creates an empty history.
      *
      * @param topicsMax the number of topics of removed groups above which older removals are forgotten
      */
-    public RemovalHistory(RouteInfoManager routes, EventLog eventLog, Clock clock, long topicsMax) {
-        this.brokers = new LostBrokers(routes, eventLog, crashes, clock);
-        this.plannedWork = new PlannedWork(routes, brokers, eventLog);
-        this.topics = new RemovedTopics(routes, clock, topicsMax);
-    }
-
-    public LostBrokers brokers() {
-        return brokers;
-    }
-
-    public RemovedTopics topics() {
-        return topics;
-    }
-
-    public PlannedWork plannedWork() {
-        return plannedWork;
-    }
-
-    public MasterCrashes crashes() {
-        return crashes;
+    public static RemovalHistory create(RouteInfoManager routes, EventLog eventLog, Clock clock, long topicsMax) {
+        MasterCrashes crashes = new MasterCrashes();
+        LostBrokers brokers = new LostBrokers(routes, eventLog, crashes, clock);
+        PlannedWork plannedWork = new PlannedWork(routes, brokers, eventLog);
+        return new RemovalHistory(brokers, new RemovedTopics(routes, clock, topicsMax), plannedWork, crashes);
     }
 
     /** Continues the history of earlier runs from their events, oldest first. Call it before the server starts. */

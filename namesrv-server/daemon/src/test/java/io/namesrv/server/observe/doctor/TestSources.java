@@ -46,7 +46,7 @@ public final class TestSources {
         return new ClusterSources(
                 routes,
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
-                new RemovalHistory(routes, eventLog, Clock.systemUTC(), 1),
+                RemovalHistory.create(routes, eventLog, Clock.systemUTC(), 1),
                 new RegistrationAnomalies(routes, clock),
                 new Lockouts(clock),
                 silence,

@@ -27,7 +27,6 @@ import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.request.query.RouteQuery.BodyVariant;
 import io.namesrv.server.route.view.AddressView;
-import io.namesrv.server.route.view.AddressViews;
 import io.namesrv.server.route.view.AddressViewsFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -81,7 +80,7 @@ class RouteResponseCacheTest {
                                 home.toString()),
                         Map.of())
                 .load());
-        queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+        queryService = new RouteQueryService(routes, kvConfig, config, epoch);
         cache = new RouteResponseCache(routes, epoch, queryService, BYTES_MAX);
     }
 

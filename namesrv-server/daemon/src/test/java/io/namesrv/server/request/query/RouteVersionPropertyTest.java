@@ -32,7 +32,6 @@ import io.namesrv.server.route.change.KVConfigRouteListener;
 import io.namesrv.server.route.change.MinBrokerIdNotifier;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.view.AddressView;
-import io.namesrv.server.route.view.AddressViews;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +111,7 @@ class RouteVersionPropertyTest {
                             Map.of())
                     .load());
             RouteEpoch epoch = new RouteEpoch(Clock.fixed(Instant.ofEpochMilli(1), ZoneOffset.UTC));
-            queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+            queryService = new RouteQueryService(routes, kvConfig, config, epoch);
             cache = new RouteResponseCache(routes, epoch, queryService, 40_000);
             watchers = new RouteWatchers(
                     routes,

@@ -25,7 +25,6 @@ import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.protocol.ResponseBodyEncoder.Dialect;
 import io.namesrv.server.request.query.RouteQuery.BodyVariant;
 import io.namesrv.server.route.view.AddressView;
-import io.namesrv.server.route.view.AddressViews;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -63,7 +62,7 @@ class RouteWatchersTest {
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
         RouteEpoch epoch = new RouteEpoch(Clock.systemUTC());
-        queryService = new RouteQueryService(routes, kvConfig, config, epoch, new AddressViews());
+        queryService = new RouteQueryService(routes, kvConfig, config, epoch);
         cache = new RouteResponseCache(routes, epoch, queryService, 40_000);
         watchers = new RouteWatchers(
                 routes,

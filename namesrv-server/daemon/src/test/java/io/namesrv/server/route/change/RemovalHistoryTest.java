@@ -48,7 +48,7 @@ class RemovalHistoryTest {
         Mockito.when(clock.instant()).thenAnswer(call -> now);
         routes = new RouteInfoManager(() -> 0);
         events = new EventLog(1000, clock);
-        history = new RemovalHistory(routes, events, clock, 4);
+        history = RemovalHistory.create(routes, events, clock, 4);
     }
 
     private void restart() {
