@@ -21,7 +21,6 @@ import io.namesrv.server.process.ShutdownSignalHandler;
 import io.namesrv.server.process.SystemdNotifier;
 import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.CommandLineArguments.UsageException;
-import io.namesrv.server.startup.LibraryPreloader;
 import io.namesrv.server.startup.PlannedCapacity;
 import io.namesrv.server.startup.PortCheck;
 import io.namesrv.server.startup.PreflightCheck;
@@ -78,7 +77,8 @@ public final class NamesrvStartup {
                     printConfig(arguments.configFile());
                 }
                 case RUN -> {
-                    Optional<String> logError = configureLog();
+                    LogbackFile.initializeSlf4j();
+                    Optional<String> logError = LogbackFile.load(System.getenv());
                     new NamesrvStartup(new StartupConsole(LogFormat.of(System.getenv()))).run(arguments, logError);
                 }
             }
@@ -104,15 +104,6 @@ public final class NamesrvStartup {
             System.exit(BAD_ARGUMENTS);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
-        }
-    }
-
-    /** Loads the Logback file and returns its error, if any. */
-    private static Optional<String> configureLog() {
-        try (LibraryPreloader preloader = new LibraryPreloader()) {
-            LogbackFile.initializeSlf4j();
-            preloader.preloadNetty();
-            return LogbackFile.load(System.getenv());
         }
     }
 
