@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,25 +21,16 @@ import org.jspecify.annotations.Nullable;
 /** The views that are in effect. Selects the view of a client and counts the responses of each view. Thread-safe. */
 public final class AddressViews {
 
-    /** The views from one version of the file. Compared by identity. */
-    private static final class Generation {
-        final List<AddressView> views;
-        final Map<String, LongAdder> responses = new HashMap<>();
-
-        Generation(List<AddressView> views) {
-            this.views = views;
-        }
-    }
-
     /** The view of a connection. It is attached to the connection, so that networks are searched only once. */
-    private record Selection(Generation generation, AddressView view) {}
+    private record Selection(List<AddressView> candidates, AddressView view) {}
 
-    private volatile Generation current = new Generation(List.of());
+    private volatile List<AddressView> current = List.of();
+    private volatile Map<String, LongAdder> responses = Map.of();
     private volatile AddressConflicts conflicts = AddressConflicts.NONE;
 
     /** Returns the views in the order of the file. */
     public List<AddressView> all() {
-        return current.views;
+        return current;
     }
 
     /** Returns the name of {@link AddressView#NONE}, followed by the names of all views. */
@@ -57,9 +47,10 @@ public final class AddressViews {
 
     /** Replaces the current views. A view keeps its response count as long as it keeps its name. */
     void replace(List<AddressView> views) {
-        Generation next = new Generation(List.copyOf(views));
-        names(views).forEach(name -> next.responses.put(name, current.responses.getOrDefault(name, new LongAdder())));
-        current = next;
+        Map<String, LongAdder> counters = new HashMap<>();
+        names(views).forEach(name -> counters.put(name, responses.getOrDefault(name, new LongAdder())));
+        responses = counters;
+        current = List.copyOf(views);
     }
 
     AddressConflicts updateConflicts(List<Broker> brokers) {
@@ -81,16 +72,16 @@ public final class AddressViews {
     }
 
     /** Returns the view of a connection. The connection on which a broker registers has no view. Does not block. */
+    @SuppressWarnings("ReferenceEquality") // each reload creates a new list
     public AddressView select(Connection connection) {
-        Generation generation = current;
-        if (generation.views.isEmpty() || connection.peerType() == PeerType.BROKER) {
+        List<AddressView> views = current;
+        if (views.isEmpty() || connection.peerType() == PeerType.BROKER) {
             return AddressView.NONE;
         }
         Selection selection = connection.attachment(Selection.class);
-        if (selection == null || selection.generation() != generation) {
+        if (selection == null || selection.candidates() != views) {
             selection = new Selection(
-                    generation,
-                    firstMatch(generation.views, connection.remoteAddress().getAddress(), connection.localPort()));
+                    views, firstMatch(views, connection.remoteAddress().getAddress(), connection.localPort()));
             connection.attach(selection);
         }
         return selection.view();
@@ -125,17 +116,14 @@ public final class AddressViews {
 
     /** Counts a response. Does nothing on a server without a views file. */
     public void countResponse(AddressView view) {
-        Map<String, LongAdder> responses = current.responses;
-        LongAdder counter = responses.isEmpty() ? null : responses.get(view.name());
+        LongAdder counter = responses.get(view.name());
         if (counter != null) {
             counter.increment();
         }
     }
 
     /** Returns the number of responses by view name. */
-    public Map<String, Long> responseCounts() {
-        Map<String, Long> counts = new TreeMap<>();
-        current.responses.forEach((name, counter) -> counts.put(name, counter.sum()));
-        return counts;
+    public Map<String, Number> responseCounts() {
+        return Map.copyOf(responses);
     }
 }
