@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -30,8 +31,8 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
     private static final double RECOVERY_THRESHOLD = 0.75;
 
     private final Consumer<Boolean> onChange;
-    private final NotificationListener listener = (collection, collector) -> onCollection();
-    private volatile Optional<MemoryPoolMXBean> oldGeneration = Optional.empty();
+    private final NotificationListener listener = (collection, pool) -> onCollection((MemoryPoolMXBean) pool);
+    private final List<NotificationEmitter> emitters = new ArrayList<>();
     private volatile List<GarbageCollectorMXBean> collectors = List.of();
     private boolean closed;
     private boolean low;
@@ -70,7 +71,7 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
             return;
         }
         collectors = ManagementFactory.getGarbageCollectorMXBeans();
-        oldGeneration = findOldGeneration(ManagementFactory.getMemoryPoolMXBeans());
+        Optional<MemoryPoolMXBean> oldGeneration = findOldGeneration(ManagementFactory.getMemoryPoolMXBeans());
         if (oldGeneration.isEmpty()) {
             log.warn(
                     "low memory cannot be detected: the old generation is too small (remove -Xmn), or the JVM does not report its usage");
@@ -78,7 +79,8 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
         }
         for (GarbageCollectorMXBean collector : collectors) {
             if (collector instanceof NotificationEmitter emitter) {
-                emitter.addNotificationListener(listener, null, null);
+                emitter.addNotificationListener(listener, null, oldGeneration.get());
+                emitters.add(emitter);
             }
         }
     }
@@ -88,13 +90,11 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
         return collectors.stream().map(figure::applyAsLong).reduce(Long::sum);
     }
 
-    private void onCollection() {
-        oldGeneration.ifPresent(pool -> {
-            MemoryUsage after = pool.getCollectionUsage();
-            if (after != null) {
-                collected(after.getUsed(), after.getMax());
-            }
-        });
+    private void onCollection(MemoryPoolMXBean pool) {
+        MemoryUsage after = pool.getCollectionUsage();
+        if (after != null) {
+            collected(after.getUsed(), after.getMax());
+        }
     }
 
     /**
@@ -139,13 +139,8 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
     @Override
     public synchronized void close() throws JMException {
         closed = true;
-        if (oldGeneration.isEmpty()) {
-            return;
-        }
-        for (GarbageCollectorMXBean collector : collectors) {
-            if (collector instanceof NotificationEmitter emitter) {
-                emitter.removeNotificationListener(listener);
-            }
+        for (NotificationEmitter emitter : emitters) {
+            emitter.removeNotificationListener(listener);
         }
     }
 }
