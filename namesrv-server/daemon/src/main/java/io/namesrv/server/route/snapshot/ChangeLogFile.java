@@ -101,9 +101,6 @@ final class ChangeLogFile {
 
     /** Appends the added changes to the file and syncs it. After a failure, the next call appends them again. */
     void flush() throws IOException {
-        if (unsaved.length() == 0) {
-            return;
-        }
         try (FileChannel channel = open(path)) {
             if (channel.size() < bytes) {
                 throw new IOException(path + " was deleted or truncated");
