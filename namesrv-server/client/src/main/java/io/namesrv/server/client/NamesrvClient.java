@@ -101,7 +101,8 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic. The result does not contain a route version. */
     public CompletableFuture<RouteAnswer> route(String topic) {
-        return queryOne(RouteRequests.plain(topic).with(viewFields));
+        return queryOne(
+                RouteRequests.plain(topic, ResponseBodyParser::topicRoute).with(viewFields));
     }
 
     /**
@@ -112,7 +113,7 @@ public final class NamesrvClient implements AutoCloseable {
      *     first queries the server that returned this version, if that server is healthy
      */
     public CompletableFuture<RouteAnswer> route(String topic, RouteVersion known) {
-        return queryOne(RouteRequests.versioned(topic, known).with(viewFields));
+        return queryOne(RouteRequests.versioned(topic, known, Duration.ZERO).with(viewFields));
     }
 
     /**
@@ -162,8 +163,7 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic at all servers and merges the results. */
     public CompletableFuture<RoutePicture> askAllForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic).with(viewFields))
-                .thenApply(answers -> RoutePicture.of(topic, answers));
+        return askEachForRoute(topic).thenApply(answers -> RoutePicture.of(topic, answers));
     }
 
     /** Queries the clusters and broker groups of all servers. Use {@link Claims#of} to merge the results. */
@@ -178,7 +178,7 @@ public final class NamesrvClient implements AutoCloseable {
 
     /** Queries the route of a topic at all servers without merging the results. */
     public CompletableFuture<Answers<RouteAnswer>> askEachForRoute(String topic) {
-        return servers.queryAll(RouteRequests.plain(topic).with(viewFields));
+        return askEachForRoute(topic, ResponseBodyParser::topicRoute);
     }
 
     /**

@@ -17,19 +17,11 @@ final class RouteRequests {
 
     private RouteRequests() {}
 
-    static RequestSpec<RouteAnswer> plain(String topic) {
-        return plain(topic, ResponseBodyParser::topicRoute);
-    }
-
     static RequestSpec<RouteAnswer> plain(String topic, BodyParser<TopicRoute> parser) {
         return query(server -> Map.of("topic", topic), RouteVersion.NONE, Duration.ZERO, parser);
     }
 
-    static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion) {
-        return versioned(topic, knownVersion, Duration.ZERO);
-    }
-
-    private static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion, Duration wait) {
+    static RequestSpec<RouteAnswer> versioned(String topic, RouteVersion knownVersion, Duration wait) {
         return query(
                 server -> Map.of("topic", topic, QueryFields.ROUTE_VERSION, knownVersion.textFor(server)),
                 knownVersion,
