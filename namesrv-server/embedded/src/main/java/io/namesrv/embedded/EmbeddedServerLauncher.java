@@ -9,17 +9,15 @@ import io.namesrv.server.NamesrvController;
 import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,12 +119,8 @@ final class EmbeddedServerLauncher implements AutoCloseable {
     /** Deletes the home directory. */
     @Override
     public void close() {
-        try (Stream<Path> files = Files.walk(home)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (NoSuchFileException e) {
-            log.debug("home directory is already deleted dir={}", home, e);
+        try {
+            FileOperations.deleteTree(home);
         } catch (IOException | UncheckedIOException e) {
             log.warn("cannot delete home directory dir={}", home, e);
         }

@@ -18,6 +18,7 @@ import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
@@ -29,7 +30,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +122,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
                 opened.close();
             }
             connections.clear();
-            deleteHome();
+            FileOperations.deleteTree(home);
         }
     }
 
@@ -135,14 +135,6 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     public void repairDisk() throws IOException {
         Files.delete(dataFile(""));
         Files.move(home.resolve("moved"), dataFile(""));
-    }
-
-    private void deleteHome() throws IOException {
-        try (Stream<Path> files = Files.walk(home)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 
     private void start() throws Exception {
@@ -216,7 +208,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     }
 
     private void restoreHome(Map<Path, byte[]> files) throws IOException {
-        deleteHome();
+        FileOperations.deleteTree(home);
         for (Map.Entry<Path, byte[]> file : files.entrySet()) {
             Files.createDirectories(file.getKey().getParent());
             Files.write(file.getKey(), file.getValue());
@@ -244,7 +236,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     /** Shuts the server down and starts a new one with an empty home directory. */
     public void restartWithoutFiles() throws Exception {
         stop();
-        deleteHome();
+        FileOperations.deleteTree(home);
         start();
     }
 

@@ -1,6 +1,7 @@
 package io.namesrv.server.sandbox;
 
 import io.namesrv.server.NamesrvStartup;
+import io.namesrv.server.file.FileOperations;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -145,10 +145,8 @@ public final class TemporaryServer implements AutoCloseable {
         if (process != null) {
             process.destroyForcibly().onExit().join();
         }
-        try (Stream<Path> files = Files.exists(home) ? Files.walk(home) : Stream.empty()) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
+        try {
+            FileOperations.deleteTree(home);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
