@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Phrase;
+import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
@@ -57,7 +58,7 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
                 .map(BrokerData::brokerName)
                 .toList();
         List<String> byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : List.of();
-        return byZone.isEmpty() ? suggester.drainGroups(groups) : byZone;
+        return byZone.isEmpty() ? suggester.drain(Suggestion.DRAIN, groups.toArray(String[]::new)) : byZone;
     }
 
     /** Appends what the command does, and which groups it omits. */

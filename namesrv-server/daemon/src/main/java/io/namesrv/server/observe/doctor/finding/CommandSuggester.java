@@ -80,17 +80,12 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     }
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */
-    public List<String> drain(Suggestion kind, String group) {
-        return finishDrain(new Command(kind.program, true).with(group), kind);
-    }
-
-    /** Returns the command that drains several groups. */
-    public List<String> drainGroups(List<String> groups) {
-        Command command = new Command(Suggestion.DRAIN.program, true);
+    public List<String> drain(Suggestion kind, String... groups) {
+        Command command = new Command(kind.program, true);
         for (String group : groups) {
             command = command.with(group);
         }
-        return finishDrain(command, Suggestion.DRAIN);
+        return finishDrain(command, kind);
     }
 
     /** Returns the command that drains the groups whose master is in a zone; empty for an empty name. */
