@@ -2,7 +2,6 @@ package io.namesrv.server.drain;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.core.data.ClusterInfo;
-import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
@@ -55,9 +54,7 @@ public final class BrokerDrain implements AutoCloseable {
                     "the master has not registered since the start or a pause of this name server, and its registration will end the drain"));
 
     private final CompareOptions options;
-    private final Supplier<Optional<SslContext>> tls;
     private final Clock clock;
-    private final TopicSelector topicSelector;
     private final List<ServerProbe> servers;
 
     /** The result of the first query. */
@@ -78,9 +75,7 @@ public final class BrokerDrain implements AutoCloseable {
     public BrokerDrain(
             Collection<String> addresses, CompareOptions options, Supplier<Optional<SslContext>> tls, Clock clock) {
         this.options = options;
-        this.tls = tls;
         this.clock = clock;
-        this.topicSelector = new TopicSelector(options, tls);
         this.servers = ServerProbe.of(addresses, 1, options, tls);
         this.initial = ServerInventories.queryWithoutTopics(servers);
         this.unreachable = new LinkedHashMap<>(initial.unreachable());
@@ -182,8 +177,7 @@ public final class BrokerDrain implements AutoCloseable {
         if (server == null) {
             return Optional.empty();
         }
-        Set<String> topics = new HashSet<>(topicSelector
-                .topicsOf(groups, List.of(server), initial)
+        Set<String> topics = new HashSet<>(DrainState.topicsOf(groups, List.of(server), initial)
                 .orElseThrow(() -> new IOException(DrainState.NO_TOPIC_LIST)));
         SortedMap<String, String> orderConfs =
                 initial.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
@@ -221,9 +215,7 @@ public final class BrokerDrain implements AutoCloseable {
     }
 
     private UnreliableBrokers unreliableBrokers() {
-        try (RemotingClient client = new RemotingClient(options.clientOptions(), tls)) {
-            return UnreliableBrokers.query(initial, client, options.requestTimeout());
-        }
+        return UnreliableBrokers.query(initial);
     }
 
     /**
@@ -244,11 +236,11 @@ public final class BrokerDrain implements AutoCloseable {
         all.forEach(undo ? DrainRequests::restore : DrainRequests::drain);
         if (undo && all.stream().anyMatch(requests -> !requests.remaining().isEmpty())) {
             // Request 327 changes all topics, so all of them decide whether it is needed.
-            var states = DrainState.query(reachable, options.withTopics(List.of()), topicSelector, groups, progress);
+            var states = DrainState.query(reachable, options.withTopics(List.of()), groups, progress);
             all.forEach(requests -> requests.addWhereDrained(Objects.requireNonNull(states.get(requests.broker()))));
         }
         Instant end = clock.instant();
-        var states = DrainState.query(reachable, options, topicSelector, groups, progress);
+        var states = DrainState.query(reachable, options, groups, progress);
         return all.stream()
                 .map(requests ->
                         resultOf(requests, undo, Objects.requireNonNull(states.get(requests.broker())), before, end))
@@ -315,7 +307,7 @@ public final class BrokerDrain implements AutoCloseable {
     public Map<String, String> checkAgain(List<String> groups, ProgressListener progress) throws InterruptedException {
         servers.forEach(ServerProbe::reset);
         Map<String, String> problems = new TreeMap<>();
-        DrainState.query(reachable, options, topicSelector, groups, progress).forEach((group, states) -> {
+        DrainState.query(reachable, options, groups, progress).forEach((group, states) -> {
             for (DrainState state : states.values()) {
                 TruncatedNames writable = sample(state.permissions().writable());
                 if (writable.total() > 0) {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,15 +46,11 @@ record DrainState(
 
     /** Reads the routes of the groups at all servers once. Returns the states by group, and then by server address. */
     static Map<String, Map<String, DrainState>> query(
-            List<ServerProbe> servers,
-            CompareOptions options,
-            TopicSelector selector,
-            List<String> groups,
-            ProgressListener progress)
+            List<ServerProbe> servers, CompareOptions options, List<String> groups, ProgressListener progress)
             throws InterruptedException {
         ServerInventories inventories = ServerInventories.queryWithoutTopics(servers);
         Optional<Collection<String>> selected = options.topics().isEmpty()
-                ? selector.topicsOf(groups, inventories.responding(), inventories)
+                ? topicsOf(groups, inventories.responding(), inventories)
                 : Optional.of(options.topics());
         List<String> topics = selected.orElse(List.of(BrokerPermissions.SELF_TEST_TOPIC)).stream()
                 .sorted()
@@ -102,6 +99,29 @@ record DrainState(
     }
 
     /** @param permissions the permissions of the selected groups, by server address and group */
+    /**
+     * Returns the topics that the groups have at any of these servers. Returns all topics if one of the servers is
+     * Apache's, or rejects the query. The result is absent if no server lists its topics either.
+     */
+    static Optional<Collection<String>> topicsOf(
+            List<String> groups, List<ServerProbe> servers, ServerInventories inventories) {
+        // A route query also shows whether a server serves routes at all, so the result is never an empty list.
+        Set<String> topics = new HashSet<>(Set.of(BrokerPermissions.SELF_TEST_TOPIC));
+        Map<String, ProbeFailure> failures = new HashMap<>();
+        for (String group : groups) {
+            ServerInventories.queryAll(servers, server -> server.peer().topicsOf(group), failures)
+                    .values()
+                    .forEach(topics::addAll);
+            if (!failures.isEmpty()) {
+                ServerInventories all = inventories.withTopicLists();
+                return all.topicCounts().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(all.listing().topics());
+            }
+        }
+        return Optional.of(topics);
+    }
+
     private static void add(
             String server, String topic, RouteAnswer response, Map<List<String>, BrokerPermissions> permissions) {
         if (response instanceof RouteAnswer.Found found) {

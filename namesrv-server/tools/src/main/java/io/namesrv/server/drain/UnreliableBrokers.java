@@ -2,12 +2,9 @@ package io.namesrv.server.drain;
 
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.peer.compare.ServerInventories;
-import io.namesrv.server.peer.directory.PeerClient;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,12 +29,10 @@ record UnreliableBrokers(
         Map<String, ProbeFailure> failures) {
 
     /** Queries all responding servers. Servers that report no outages, such as Apache's, do not count. */
-    static UnreliableBrokers query(ServerInventories inventories, RemotingClient client, Duration timeout) {
+    static UnreliableBrokers query(ServerInventories inventories) {
         Map<String, ProbeFailure> failures = new LinkedHashMap<>();
         Map<String, Optional<UnreliableBrokersQuery.Body>> responses = ServerInventories.queryAll(
-                inventories.responding(),
-                server -> UnreliableBrokersQuery.send(new PeerClient(client.connection(server.address()), timeout)),
-                failures);
+                inventories.responding(), server -> UnreliableBrokersQuery.send(server.peer()), failures);
         Set<String> unreliable = new HashSet<>();
         Set<String> working = new HashSet<>();
         Set<String> lostGroups = new HashSet<>();

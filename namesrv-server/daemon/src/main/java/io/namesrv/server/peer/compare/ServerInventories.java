@@ -155,7 +155,7 @@ public record ServerInventories(
     }
 
     /** Returns the topics that the options select, or else all topics of the servers. */
-    public Collection<String> topics(CompareOptions options) {
+    Collection<String> topics(CompareOptions options) {
         return options.topics().isEmpty() ? listing.topics() : options.topics();
     }
 

@@ -4,6 +4,7 @@ import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.NoResponseException;
+import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
@@ -12,6 +13,7 @@ import io.namesrv.server.client.RestoredWritePerm;
 import io.namesrv.server.client.RouteAnswer;
 import io.namesrv.server.client.RouteVersion;
 import io.namesrv.server.client.ServerDescription;
+import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.RouteParseCache;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
@@ -36,7 +38,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queries one server over its own connection. After 20 consecutive route queries without a response, the probe stops
+ * Queries one server over its own connections. After 20 consecutive route queries without a response, the probe stops
  * sending route queries, so that an unresponsive server does not delay the comparison. Call {@link #reset} to allow
  * route queries again. Thread-safe.
  */
@@ -57,6 +59,8 @@ public final class ServerProbe implements AutoCloseable {
     private final String address;
     private final CompareOptions options;
     private final NamesrvClient client;
+    private final RemotingClient peerRemoting;
+    private final PeerClient peer;
     private final Supplier<Optional<SslContext>> tls;
     private long routeQueries;
     private long failedRouteQueries;
@@ -76,6 +80,8 @@ public final class ServerProbe implements AutoCloseable {
                                 .withRemoting(options.clientOptions()),
                         tls)
                 .inAddressView(options.view());
+        this.peerRemoting = new RemotingClient(options.clientOptions(), tls);
+        this.peer = new PeerClient(peerRemoting.connection(address), options.requestTimeout());
     }
 
     /**
@@ -103,6 +109,11 @@ public final class ServerProbe implements AutoCloseable {
 
     public String address() {
         return address;
+    }
+
+    /** Returns the client for the queries that only namesrv supports. It connects at its first query. */
+    public PeerClient peer() {
+        return peer;
     }
 
     /**
@@ -282,5 +293,6 @@ public final class ServerProbe implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        peerRemoting.close();
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * The topics of all servers, and which servers list each topic. To save memory, each name is stored once, with one bit
  * for each server.
  */
-final class TopicPresence {
+public final class TopicPresence {
     private final List<String> servers;
     private final SortedMap<String, Integer> serverBits = new TreeMap<>();
 
@@ -30,7 +30,7 @@ final class TopicPresence {
     }
 
     /** Returns the topics that at least one server lists, in alphabetical order. */
-    Set<String> topics() {
+    public Set<String> topics() {
         return Collections.unmodifiableSet(serverBits.keySet());
     }
 
