@@ -98,7 +98,6 @@ record DrainState(
         return byGroup;
     }
 
-    /** @param permissions the permissions of the selected groups, by server address and group */
     /**
      * Returns the topics that the groups have at any of these servers. Returns all topics if one of the servers is
      * Apache's, or rejects the query. The result is absent if no server lists its topics either.
@@ -122,6 +121,7 @@ record DrainState(
         return Optional.of(topics);
     }
 
+    /** @param permissions the permissions of the selected groups, by server address and group */
     private static void add(
             String server, String topic, RouteAnswer response, Map<List<String>, BrokerPermissions> permissions) {
         if (response instanceof RouteAnswer.Found found) {

@@ -59,9 +59,9 @@ public final class ServerProbe implements AutoCloseable {
     private final String address;
     private final CompareOptions options;
     private final NamesrvClient client;
-    private final RemotingClient peerRemoting;
-    private final PeerClient peer;
     private final Supplier<Optional<SslContext>> tls;
+    private volatile @Nullable RemotingClient peerRemoting;
+    private @Nullable PeerClient peer;
     private long routeQueries;
     private long failedRouteQueries;
     private int consecutiveTimeouts;
@@ -80,8 +80,6 @@ public final class ServerProbe implements AutoCloseable {
                                 .withRemoting(options.clientOptions()),
                         tls)
                 .inAddressView(options.view());
-        this.peerRemoting = new RemotingClient(options.clientOptions(), tls);
-        this.peer = new PeerClient(peerRemoting.connection(address), options.requestTimeout());
     }
 
     /**
@@ -111,8 +109,12 @@ public final class ServerProbe implements AutoCloseable {
         return address;
     }
 
-    /** Returns the client for the queries that only namesrv supports. It connects at its first query. */
-    public PeerClient peer() {
+    /** Returns the client for the queries that only namesrv supports. The first call creates it. */
+    public synchronized PeerClient peer() {
+        if (peer == null) {
+            peerRemoting = new RemotingClient(options.clientOptions(), tls);
+            peer = new PeerClient(peerRemoting.connection(address), options.requestTimeout());
+        }
         return peer;
     }
 
@@ -293,6 +295,6 @@ public final class ServerProbe implements AutoCloseable {
     @Override
     public void close() {
         client.close();
-        peerRemoting.close();
+        Optional.ofNullable(peerRemoting).ifPresent(RemotingClient::close);
     }
 }
