@@ -72,7 +72,7 @@ public final class AddressViews {
     }
 
     /** Returns the view of a connection. The connection on which a broker registers has no view. Does not block. */
-    @SuppressWarnings("ReferenceEquality") // each reload creates a new list
+    @SuppressWarnings("ReferenceEquality") // the same list has the same views
     public AddressView select(Connection connection) {
         List<AddressView> views = current;
         if (views.isEmpty() || connection.peerType() == PeerType.BROKER) {
