@@ -125,8 +125,7 @@ class DrainCommandTest {
             // The clock is read after the request (0 s), for the output (25 s) and for the countdown (50 s and 75 s).
             assertThat(end.out()).contains(", in 35 s.");
             // A slow machine also prints the progress.
-            assertThat(end.err().replace("1 of 1 topics\n", ""))
-                    .isEqualTo(announcement("b1", server) + "10 s left\ndone: the drain is still in effect\n");
+            assertThat(end.err().replace("1 of 1 topics\n", "")).isEqualTo(announcement("b1", server) + "10 s left\n");
         }
     }
 

@@ -69,7 +69,8 @@ class DrainZoneDaemonTest {
         assertThat(result.exitCode()).isZero();
         assertThat(result.err())
                 .contains("producers cannot send to 1 topic without 2 groups (b1, b2)\n")
-                .containsOnlyOnce("anyway?");
+                .containsOnlyOnce("anyway?")
+                .endsWith("done: the drain is still in effect\n");
         String undo = "drain b1 b2 --undo --on " + daemon.address();
         assertThat(result.out().lines())
                 .hasSize(3)
