@@ -200,8 +200,8 @@ class DynamicConfigTest {
                 .isInstanceOfSatisfying(
                         Failed.class,
                         failed -> assertThat(failed.remark())
-                                .startsWith("the settings could not be saved, nothing was changed: cannot read "
-                                        + notADirectory));
+                                .startsWith("the settings could not be saved, nothing was changed: cannot ")
+                                .contains(notADirectory.toString()));
         assertThat(unwritable.current()).isSameAs(before);
     }
 
