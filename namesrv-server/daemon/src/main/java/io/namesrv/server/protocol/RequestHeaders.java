@@ -112,8 +112,8 @@ public final class RequestHeaders {
         }
 
         /**
-         * Returns the checksum of the body; 0 if there is none. Clears the sign bit, as Apache's brokers do. Other
-         * brokers send the checksum as an unsigned number.
+         * Returns the checksum that the broker sent for the body, or 0 if it sent no valid one. Apache's brokers clear
+         * the sign bit, but other brokers send all 32 bits. This method therefore clears the sign bit.
          */
         public static int bodyCrc32(ExtFields fields) {
             long value = optionalLong(fields, "bodyCrc32").orElse(0);

@@ -63,7 +63,7 @@ public final class StandingChecks {
     /**
      * The results of one run, with the checks in the order of {@link CheckName}.
      *
-     * @param inspection the input of the run, without its topics
+     * @param inspection the input of the run, without its topics, cluster balances and lost queues
      */
     record Results(Map<CheckName, CheckResult> checks, List<Incident> incidents, Inspection inspection) {}
 

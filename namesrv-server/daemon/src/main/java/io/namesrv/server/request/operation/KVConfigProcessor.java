@@ -180,12 +180,12 @@ public final class KVConfigProcessor {
     }
 
     public RemotingCommand getKVConfig(Connection connection, RemotingCommand request) throws RemotingCommandException {
-        QualifiedKey header = keyOf(request.fields());
-        String value = kvConfig.getKVConfig(header.namespace(), header.name())
+        QualifiedKey key = keyOf(request.fields());
+        String value = kvConfig.getKVConfig(key.namespace(), key.name())
                 .orElseThrow(() -> new RemotingCommandException(
                         ResponseCode.QUERY_NOT_FOUND,
-                        "No config item, Namespace: " + UntrustedText.sanitize(header.namespace(), HALF_REMARK)
-                                + " Key: " + UntrustedText.sanitize(header.name(), HALF_REMARK)));
+                        "No config item, Namespace: " + UntrustedText.sanitize(key.namespace(), HALF_REMARK) + " Key: "
+                                + UntrustedText.sanitize(key.name(), HALF_REMARK)));
         return RemotingCommand.success().withExtField("value", value);
     }
 
