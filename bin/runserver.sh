@@ -395,9 +395,6 @@ set -- $(supported_options "${JAVA_OPT-}") $(supported_options "$(heap_options)"
 # shellcheck disable=SC2046
 set -- $(default_option Tenur -XX:MaxTenuringThreshold=1; default_option InlineSmallCode -XX:InlineSmallCode=1000
     default_option leakDetection -Dio.netty.leakDetection.level=disabled) "$@"
-# The JVM updates its counters for jps and jstat in a file below /tmp, so a stalled disk would freeze all threads.
-# shellcheck disable=SC2046
-set -- $(default_option PerfDisableSharedMem -XX:+PerfDisableSharedMem) "$@"
 
 # By default, glibc keeps freed memory in a pool for almost every thread, which wastes about 70 MB here.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"

@@ -24,9 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WindowsScriptIT {
     private static final Pattern COMMAND = Pattern.compile("\"%java%\" (.*?) %\\*\n", Pattern.DOTALL);
 
-    /** Paths, and options that depend on the machine. {@code mqshutdown.cmd} needs the shared counters for jps. */
+    /** Paths, and options that depend on the machine. */
     private static final Pattern MACHINE_SPECIFIC = Pattern.compile(
-            "-Xm[sx]\\w+|-Xshare:auto|-XX:(GCTimeRatio=.*|\\+PerfDisableSharedMem|\\+Use\\w+GC|SharedArchiveFile=.*)|-D(io\\.namesrv\\.script|user\\.home|java\\.library\\.path)=.*|%\\w+%");
+            "-Xm[sx]\\w+|-Xshare:auto|-XX:(GCTimeRatio=.*|\\+Use\\w+GC|SharedArchiveFile=.*)|-D(io\\.namesrv\\.script|user\\.home|java\\.library\\.path)=.*|%\\w+%");
 
     @TempDir
     private Path home;
