@@ -75,7 +75,7 @@
     <jmh.version>1.37</jmh.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
-    <fastjson2.version>2.0.66</fastjson2.version>
+    <fastjson2.version>2.0.67</fastjson2.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <logback.version>1.6.10</logback.version>
