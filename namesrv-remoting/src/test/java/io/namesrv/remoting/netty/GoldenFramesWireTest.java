@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Decodes and encodes frames captured from Apache's programs (PROTOCOL section 8). */
+/** Decodes and encodes frames captured from Apache's programs. */
 @ExtendWith(LeakDetectionExtension.class)
 class GoldenFramesWireTest {
     private static final Map<String, String> UNREGISTER =
