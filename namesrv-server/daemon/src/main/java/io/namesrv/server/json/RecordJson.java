@@ -4,6 +4,8 @@ import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONReader;
 import com.alibaba.fastjson2.JSONWriter.Feature;
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.json.JsonReader;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -86,6 +88,8 @@ public final class RecordJson {
         }
     };
 
+    private static final int DEPTH_MAX = 8;
+
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -150,8 +154,12 @@ public final class RecordJson {
         }
     }
 
-    /** Parses the JSON object in a response of another server. Throws {@link ShapeException} for any other body. */
+    /**
+     * Parses the JSON object in a response of another server. Throws {@link JsonFormatException} for invalid or deeply
+     * nested JSON, and {@link ShapeException} for any other value.
+     */
     public static Map<String, Object> decode(byte[] body) {
+        new JsonReader(body, DEPTH_MAX).skip(); // fastjson2 is recursive, and can overflow the stack
         return parse(new String(body, StandardCharsets.UTF_8))
                 .map(JSONObject.class::cast)
                 .orElseThrow(() -> new ShapeException("the body", "an object"));

@@ -2,12 +2,15 @@ package io.namesrv.server.peer.directory;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.json.RecordJson;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class GroupActivityTest {
@@ -36,6 +39,14 @@ final class GroupActivityTest {
                  "clusterAddrTable":{"c1":["b1"]}}""";
 
         assertThat(GroupActivity.decode(body.getBytes(UTF_8))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[, 8", "[, 100000", "Set[, 100000"})
+    void deep_nesting_is_rejected(String opening, int depth) {
+        String body = "{\"b1\":" + opening.repeat(depth) + "]".repeat(depth) + "}";
+
+        assertThatThrownBy(() -> GroupActivity.decode(body.getBytes(UTF_8))).isInstanceOf(JsonFormatException.class);
     }
 
     private static GroupActivity activityWith(Map<String, Long> silentMillis) {
