@@ -174,9 +174,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
 
     /** Reads the file with the {@link #account} again. Can block on the disk. Not thread-safe. */
     public void reloadAccount() {
-        if (!names().isEmpty()) {
-            connections.reloadAccount();
-        }
+        connections.reloadAccount(); // also without peers, because the servers in nsaddrList are queried too
     }
 
     /** Returns the account that signs the requests to peers. Throws if its file is invalid and there is no previous account. */
