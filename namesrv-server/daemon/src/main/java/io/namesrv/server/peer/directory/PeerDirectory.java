@@ -186,16 +186,22 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
      * A poll of all peers.
      *
      * @param all completes when every peer has responded or failed
-     * @param firstWithBrokers completes as soon as a peer reports a registered broker
+     * @param brokersReported completes as soon as a peer reports a registered broker. The poll of that peer can need a
+     *     further response.
+     * @param brokersPublished completes when the {@link PeerView} of a peer has a registered broker
      */
-    public record Poll(CompletableFuture<?> all, CompletableFuture<?> firstWithBrokers) {
+    public record Poll(
+            CompletableFuture<?> all, CompletableFuture<?> brokersReported, CompletableFuture<?> brokersPublished) {
         /**
          * Waits up to {@code timeout} for the first peer that has registered brokers. If there is one, waits up to
-         * {@code lateTimeout} more for the other peers.
+         * {@code timeout} for the rest of its poll, and then up to {@code lateTimeout} for the other peers.
          */
         public void await(Duration timeout, Duration lateTimeout) {
-            awaitAtMost(CompletableFuture.anyOf(all, firstWithBrokers), timeout);
-            awaitAtMost(all, firstWithBrokers.isDone() ? lateTimeout : Duration.ZERO);
+            awaitAtMost(CompletableFuture.anyOf(all, brokersReported), timeout);
+            if (brokersReported.isDone()) {
+                awaitAtMost(CompletableFuture.anyOf(all, brokersPublished), timeout);
+                awaitAtMost(all, lateTimeout);
+            }
         }
     }
 
@@ -216,11 +222,13 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         } catch (IOException ignored) {
             // The poll of each peer fails with the same error, and records it.
         }
-        CompletableFuture<Boolean> firstWithBrokers = new CompletableFuture<>();
+        CompletableFuture<Boolean> reported = new CompletableFuture<>();
+        CompletableFuture<Boolean> published = new CompletableFuture<>();
         for (String name : threads.isShutdown() ? List.<String>of() : names()) {
-            var ignored = startUnlessRunning(running, name, () -> poll(name, firstWithBrokers));
+            var ignored = startUnlessRunning(running, name, () -> poll(name, reported, published));
         }
-        return new Poll(CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new)), firstWithBrokers);
+        return new Poll(
+                CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new)), reported, published);
     }
 
     private synchronized CompletableFuture<?> startUnlessRunning(
@@ -244,7 +252,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         awaitAtMost(poll().all(), TIMEOUT);
     }
 
-    private void poll(String name, CompletableFuture<Boolean> firstWithBrokers) {
+    private void poll(String name, CompletableFuture<Boolean> reported, CompletableFuture<Boolean> published) {
         List<CompletableFuture<?>> queries = new ArrayList<>();
         try {
             CompletableFuture<?> lookup = startUnlessRunning(lookups, name, () -> lookUp(name));
@@ -254,7 +262,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
                 awaitAtMost(lookup, LOOKUP_WAIT); // an open connection works without DNS
             }
             for (PeerView peer : views(name::equals)) {
-                queries.add(poll(peer, firstWithBrokers));
+                queries.add(poll(peer, reported, published));
             }
         } catch (IOException | RuntimeException e) {
             views(name::equals).forEach(peer -> recordFailure(peer.address(), e));
@@ -262,16 +270,22 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
         queries.forEach(CompletableFuture::join);
     }
 
-    private CompletableFuture<?> poll(PeerView peer, CompletableFuture<Boolean> firstWithBrokers) throws IOException {
+    private CompletableFuture<?> poll(
+            PeerView peer, CompletableFuture<Boolean> reported, CompletableFuture<Boolean> published)
+            throws IOException {
         PeerClient client = client(peer.address());
         long timeoutMillis = config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS).toMillis();
         CompletableFuture<Void> admitted =
                 peer.responds() ? CompletableFuture.completedFuture(null) : client.checkAdmission();
-        return admitted.thenCompose(
-                        ignored -> client.brokers(clocks, timeoutMillis, () -> firstWithBrokers.complete(true)))
-                .thenAccept(brokers -> update(
-                        peer.address(),
-                        view -> view.withResponse(brokers, clocks.wall().instant())))
+        return admitted.thenCompose(ignored -> client.brokers(clocks, timeoutMillis, () -> reported.complete(true)))
+                .thenAccept(brokers -> {
+                    update(
+                            peer.address(),
+                            view -> view.withResponse(brokers, clocks.wall().instant()));
+                    if (!brokers.registered().isEmpty()) {
+                        published.complete(true);
+                    }
+                })
                 .exceptionally(failure -> {
                     recordFailure(peer.address(), failure);
                     return null;
