@@ -25,6 +25,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.directory.PeerAddresses;
 import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.PidFile;
@@ -124,6 +125,17 @@ public final class NamesrvController implements AutoCloseable {
             SerializeType serializeType,
             Consumer<String> onFatalError)
             throws IOException {
+        this(loaded, tls, clocks, PeerTimeouts.of(loaded.config()), serializeType, onFatalError);
+    }
+
+    NamesrvController(
+            LoadedConfig loaded,
+            ReloadingSslContexts tls,
+            ServerClocks clocks,
+            PeerTimeouts peerTimeouts,
+            SerializeType serializeType,
+            Consumer<String> onFatalError)
+            throws IOException {
         this.tls = tls;
         this.onFatalError = onFatalError;
         config = loaded.config();
@@ -135,7 +147,7 @@ public final class NamesrvController implements AutoCloseable {
                     new RemotingClient(MinBrokerIdNotifier.clientOptions(config, serializeType), tls::client);
             lifecycle.add("notifications", () -> sender.close(remainingStopTime()));
             var addresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
-            peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, clocks));
+            peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, clocks, peerTimeouts));
             routeModule = RouteModule.create(state, context, sender, peers);
             remoting = RemotingModule.create(state, routeModule, context, tls, this::groupStates);
             remoting.server().onFatalError(onFatalError);

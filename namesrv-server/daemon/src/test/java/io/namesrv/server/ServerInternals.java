@@ -5,7 +5,10 @@ import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.internal.ConnectionPolicy;
+import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
@@ -13,8 +16,10 @@ import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.status.ReadinessState;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.peer.repair.SyncReport;
 import io.namesrv.server.process.JobScheduler;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
@@ -39,11 +44,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
+
+    /** Creates a server with any timeouts for its peers, and does not start it. */
+    public static NamesrvController newController(
+            LoadedConfig loaded,
+            ReloadingSslContexts tls,
+            ServerClocks clocks,
+            PeerTimeouts peerTimeouts,
+            Consumer<String> onFatalError)
+            throws IOException {
+        return new NamesrvController(loaded, tls, clocks, peerTimeouts, SerializeType.JSON, onFatalError);
+    }
 
     public RouteSnapshotManager snapshots() {
         return controller.state.snapshots();

@@ -8,7 +8,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.FakeMonotonicClock;
-import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.NamesrvController;
@@ -19,7 +19,7 @@ import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.file.FileOperations;
-import io.namesrv.server.peer.directory.PeerClient;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +30,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * directory. After the test it checks the invariants of the route tables.
  */
 public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
-    private static final int STARTS_MAX = 10;
+    /** The default in tests, so that a slow machine skips no healthy peer. Tests of a hanging peer set their own. */
+    public static final PeerTimeouts LONG_PEER_TIMEOUTS =
+            new PeerTimeouts(Duration.ofSeconds(20), Duration.ofSeconds(20), Duration.ofSeconds(20));
 
     private static @Nullable ReloadingSslContexts defaultTlsContexts;
 
@@ -64,6 +67,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private TlsOptions tls = TlsOptions.DEFAULT;
     private MonotonicClock monotonicClock = MonotonicClock.system();
     private Clock wallClock = Clock.systemUTC();
+    private PeerTimeouts peerTimeouts = LONG_PEER_TIMEOUTS;
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private final BrokerHistory brokers = new BrokerHistory();
 
@@ -98,6 +102,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     public TestDaemon with(Clock other) {
         wallClock = other;
+        return this;
+    }
+
+    public TestDaemon with(PeerTimeouts other) {
+        peerTimeouts = other;
         return this;
     }
 
@@ -148,11 +157,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     /** Creates another server with the same home directory and the current settings, and does not start it. */
     public NamesrvController newController() throws Exception {
-        return new NamesrvController(
+        return ServerInternals.newController(
                 loadConfig(),
                 tls.equals(TlsOptions.DEFAULT) ? defaultTlsContexts() : new ReloadingSslContexts(tls),
                 ServerClocks.of(wallClock, monotonicClock),
-                SerializeType.JSON,
+                peerTimeouts,
                 fatalErrors::add);
     }
 
@@ -187,24 +196,6 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         Map<Path, byte[]> files = internals().afterRegularWrites(this::readHome);
         stop();
         restoreHome(files);
-    }
-
-    /**
-     * Restarts a server that loads from its peers. A start skips a peer that responds too late. If the start took long
-     * enough for that, it is therefore repeated with the same files.
-     */
-    public void restartBesidePeers() throws Exception {
-        stop();
-        Map<Path, byte[]> files = readHome();
-        for (int attempt = 1; ; attempt++) {
-            long startNanos = System.nanoTime();
-            start();
-            if (System.nanoTime() - startNanos < PeerClient.REQUEST_TIMEOUT.toNanos() || attempt == STARTS_MAX) {
-                return;
-            }
-            stop();
-            restoreHome(files);
-        }
     }
 
     private void restoreHome(Map<Path, byte[]> files) throws IOException {
@@ -325,6 +316,22 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     /** Sends a request over the connection that is open for the whole test, and returns the response. */
     public Reply request(Request request) throws IOException {
         return connection.request(request);
+    }
+
+    /** Returns this server's response to a request that a {@link FakeNamesrv} has received. */
+    public RemotingCommand respondTo(RemotingCommand request) {
+        Request relayed = Request.of(request.code()).body(request.bodyBytes());
+        for (Map.Entry<String, String> field : request.extFields().entrySet()) {
+            relayed = relayed.with(field.getKey(), field.getValue());
+        }
+        try (DaemonConnection relay = connect()) {
+            Reply reply = relay.request(relayed);
+            return reply.code() == 0
+                    ? FakeNamesrv.body(reply.body()).withExtFields(reply.fields())
+                    : RemotingCommand.error(reply.code(), reply.remark());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Registers brokers over the connection that is open for the whole test. */

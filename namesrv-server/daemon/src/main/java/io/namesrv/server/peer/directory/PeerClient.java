@@ -30,9 +30,6 @@ import java.util.concurrent.CompletionException;
 
 /** Sends {@linkplain PeerQuery queries} to one peer. */
 public final class PeerClient {
-    /** The time in which a peer must respond to each query, including the time to connect. */
-    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
-
     /**
      * The header field that limits {@link PeerQuery#TOPICS} to some groups. Its value is a JSON array of their names.
      * Earlier releases ignore it.

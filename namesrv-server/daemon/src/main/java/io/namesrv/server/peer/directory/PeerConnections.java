@@ -32,6 +32,7 @@ final class PeerConnections implements AutoCloseable {
 
     private final NamesrvConfig config;
     private final Supplier<Optional<SslContext>> tls;
+    private final Duration requestTimeout;
     private final Map<String, PeerClient> peers = new HashMap<>();
     private @Nullable RemotingClient client;
     private Optional<Credentials> credentials = Optional.empty();
@@ -43,9 +44,10 @@ final class PeerConnections implements AutoCloseable {
     /** Why the last read has failed; null if it was successful. */
     private volatile @Nullable IOException accountFailure;
 
-    PeerConnections(NamesrvConfig config, Supplier<Optional<SslContext>> tls) {
+    PeerConnections(NamesrvConfig config, Supplier<Optional<SslContext>> tls, Duration requestTimeout) {
         this.config = config;
         this.tls = tls;
+        this.requestTimeout = requestTimeout;
     }
 
     /** Reads the account without a lock, so that a stalled disk delays no query. A failure keeps the previous account. */
@@ -82,15 +84,24 @@ final class PeerConnections implements AutoCloseable {
         if (client == null || !current.equals(credentials) || peers.size() > CONNECTIONS_MAX) {
             var ignored = tls.get();
             closeClient();
-            client = new RemotingClient(
-                    ClientOptions.DEFAULT
-                            .withSerializeType(SerializeType.ROCKETMQ) // cheaper than JSON for both sides
-                            .withPeerType(PeerType.PEER)
-                            .withCredentials(current),
-                    tls);
+            client = new RemotingClient(clientOptions(current), tls);
             credentials = current;
         }
         return client;
+    }
+
+    private ClientOptions clientOptions(Optional<Credentials> signer) {
+        ClientOptions defaults = ClientOptions.DEFAULT;
+        return new ClientOptions(
+                requestTimeout,
+                defaults.idle(),
+                defaults.pendingMax(),
+                defaults.answerMax(),
+                SerializeType.ROCKETMQ, // cheaper than JSON for both sides
+                defaults.protocolVersion(),
+                defaults.nativeTransport(),
+                signer,
+                PeerType.PEER);
     }
 
     boolean usesTls() {
@@ -99,8 +110,7 @@ final class PeerConnections implements AutoCloseable {
 
     synchronized PeerClient to(String address) throws IOException {
         RemotingClient open = open();
-        return peers.computeIfAbsent(
-                address, key -> new PeerClient(open.connection(address), PeerClient.REQUEST_TIMEOUT));
+        return peers.computeIfAbsent(address, key -> new PeerClient(open.connection(address), requestTimeout));
     }
 
     /** Closes all connections. The next query opens a new one, and looks up the name of its peer again. */

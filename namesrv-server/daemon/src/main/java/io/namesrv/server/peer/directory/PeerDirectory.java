@@ -44,9 +44,6 @@ import org.slf4j.LoggerFactory;
 public final class PeerDirectory implements PeerContacts, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerDirectory.class);
 
-    /** How long a caller waits for the poll of a peer, including the DNS lookup. */
-    public static final Duration TIMEOUT = PeerClient.REQUEST_TIMEOUT.multipliedBy(2);
-
     private static final Duration INTERVAL = Duration.ofSeconds(4);
 
     /** How long a regular poll waits for responses. Later responses are published when they arrive. */
@@ -60,6 +57,7 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
     private final PeerAddresses addresses;
     private final PeerConnections connections;
     private final ServerClocks clocks;
+    private final PeerTimeouts timeouts;
     private final JobScheduler scheduler = new JobScheduler("namesrv-peer-poll");
     private final ExecutorService threads =
             Executors.newCachedThreadPool(new DefaultThreadFactory("namesrv-peers", true));
@@ -75,11 +73,16 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
     private final Map<String, CompletableFuture<?>> lookups = new HashMap<>();
 
     public PeerDirectory(
-            NamesrvConfig config, PeerAddresses addresses, Supplier<Optional<SslContext>> tls, ServerClocks clocks) {
+            NamesrvConfig config,
+            PeerAddresses addresses,
+            Supplier<Optional<SslContext>> tls,
+            ServerClocks clocks,
+            PeerTimeouts timeouts) {
         this.config = config;
         this.addresses = addresses;
-        this.connections = new PeerConnections(config, tls);
+        this.connections = new PeerConnections(config, tls, timeouts.request());
         this.clocks = clocks;
+        this.timeouts = timeouts;
         addresses.names().forEach(name -> setAddresses(name, Map.of(name, "")));
         reloadAccount();
     }
@@ -105,6 +108,10 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
 
     public ServerClocks clocks() {
         return clocks;
+    }
+
+    public PeerTimeouts timeouts() {
+        return timeouts;
     }
 
     /** Returns the configured names of the peers. They can include this server. */
@@ -241,15 +248,15 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
 
     /**
      * Polls all peers and waits for the results. First waits for running polls, because their data may be older than
-     * this call. Each of the two waits lasts at most {@link #TIMEOUT}.
+     * this call. Each of the two waits lasts at most {@link PeerTimeouts#poll}.
      */
     public void refresh() {
         CompletableFuture<?> previous;
         synchronized (this) {
             previous = CompletableFuture.allOf(running.values().toArray(CompletableFuture[]::new));
         }
-        awaitAtMost(previous, TIMEOUT);
-        awaitAtMost(poll().all(), TIMEOUT);
+        awaitAtMost(previous, timeouts.poll());
+        awaitAtMost(poll().all(), timeouts.poll());
     }
 
     private void poll(String name, CompletableFuture<Boolean> reported, CompletableFuture<Boolean> published) {

@@ -114,7 +114,8 @@ public final class DisagreementFinder {
 
     /** Returns the result of a query at each peer. Omits the peers at which it fails. */
     private <T> Map<PeerView, T> readEach(Collection<PeerView> peers, Query<T> query) {
-        Duration timeout = config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS).plus(PeerDirectory.TIMEOUT);
+        Duration timeout = config.get(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS)
+                .plus(directory.timeouts().poll());
         Map<PeerView, T> results = new LinkedHashMap<>();
         for (PeerView peer : peers) {
             try {

@@ -10,6 +10,7 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.process.JobScheduler;
@@ -42,15 +43,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerRepair implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PeerRepair.class);
-
-    /** How long a starting server waits for a peer to report brokers, if the snapshot has already provided routes. */
-    private static final Duration TIMEOUT_WITH_SNAPSHOT = Duration.ofMillis(800);
-
-    /**
-     * Once one peer has reported brokers, a starting server waits only briefly for the other peers. The wait is at most
-     * {@code bootstrapTimeoutSeconds} divided by this number: one second by default.
-     */
-    private static final int LATE_PEER_DIVISOR = 20;
 
     private final LogRateLimiter warnings = new LogRateLimiter(5, Duration.ofMinutes(1));
     private final JobScheduler scheduler = new JobScheduler("namesrv-peer-repair");
@@ -104,12 +96,11 @@ public final class PeerRepair implements AutoCloseable {
         boolean hasSnapshot = restoreSnapshot.getAsBoolean(); // the peers respond in the meantime
         RepairRound round = round(Mode.START, "start");
         if (poll.isPresent()) {
-            Duration timeout = config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS);
-            poll.get()
-                    .await(
-                            Collections.min(
-                                    List.of(timeout, hasSnapshot ? TIMEOUT_WITH_SNAPSHOT : PeerDirectory.TIMEOUT)),
-                            timeout.dividedBy(LATE_PEER_DIVISOR));
+            PeerTimeouts timeouts = peers.timeouts();
+            Duration timeout = Collections.min(List.of(
+                    config.get(ConfigKeys.BOOTSTRAP_TIMEOUT_SECONDS),
+                    hasSnapshot ? timeouts.startWithSnapshot() : timeouts.poll()));
+            poll.get().await(timeout, timeouts.latePeers());
             PeerReports reports = reportsOf(peers.views(name -> true), round);
             // Load the keys first, in case time runs out. Brokers resend their routes, but nobody resends the keys.
             mergeOnce(reports.peers(), round);

@@ -22,6 +22,8 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.server.peer.directory.PeerTimeouts;
+import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Reply;
@@ -37,6 +39,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,6 +52,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests the first start of a daemon beside other name servers. */
 final class BootstrapDaemonTest {
     private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
+    private static final PeerTimeouts WITHOUT_GRACE_PERIOD =
+            new PeerTimeouts(Duration.ofMinutes(1), Duration.ofMinutes(1), Duration.ZERO);
 
     @RegisterExtension
     final TestDaemon peer = new TestDaemon()
@@ -69,7 +75,7 @@ final class BootstrapDaemonTest {
     }
 
     private void bootstrapFrom(String... peers) throws Exception {
-        daemon.with("bootstrapPeers", String.join(";", peers)).restartBesidePeers();
+        daemon.with("bootstrapPeers", String.join(";", peers)).restart();
     }
 
     private static void put(TestDaemon server, String namespace) throws IOException {
@@ -194,12 +200,32 @@ final class BootstrapDaemonTest {
         peer.register(master());
 
         try (FakeNamesrv silent = FakeNamesrv.unresponsive()) {
-            daemon.with("bootstrapTimeoutSeconds", 20);
-            // The start waits only one second for late responses, which a busy machine can exceed.
-            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-                bootstrapFrom(silent.address(), peer.address());
-                assertThat(daemon.brokerGroups()).containsExactly("b1");
-            });
+            daemon.with(WITHOUT_GRACE_PERIOD);
+
+            bootstrapFrom(silent.address(), peer.address());
+
+            assertThat(daemon.brokerGroups()).containsExactly("b1");
+            assertThat(daemon.internals().peers().views(silent.address()::equals))
+                    .as("the start has not waited for the request timeout")
+                    .extracting(PeerView::reason)
+                    .containsExactly("no response in time");
+        }
+    }
+
+    @Test
+    @MostlyWaits
+    void only_peer_is_loaded_if_its_second_response_takes_longer_than_the_grace_period() throws Exception {
+        peer.register(master());
+        Executor delayed = CompletableFuture.delayedExecutor(1_500, TimeUnit.MILLISECONDS);
+        daemon.with(WITHOUT_GRACE_PERIOD);
+
+        try (FakeNamesrv slow = FakeNamesrv.unresponsive()) {
+            slow.respondWith(request -> CompletableFuture.supplyAsync(
+                    () -> peer.respondTo(request),
+                    "activity".equals(request.extField("routeTable")) ? delayed : Runnable::run));
+            bootstrapFrom(slow.address());
+
+            assertThat(daemon.request(ROUTE)).isEqualTo(peer.request(ROUTE));
         }
     }
 
@@ -229,7 +255,7 @@ final class BootstrapDaemonTest {
                     .with("bootstrapPeers", source.address())
                     .with("bootstrapTimeoutSeconds", 600)
                     .with(clock)
-                    .restartBesidePeers();
+                    .restart();
             next.routes().brokers().forEach(row -> timeouts.add(remainingMillis(row)));
             clock.advance(40_000);
             source = next;
@@ -425,7 +451,7 @@ final class BootstrapDaemonTest {
     void sticky_drain_lasts_after_the_broker_has_registered() throws Exception {
         peer.register(master());
         peer.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
-        daemon.with("comparePeers", peer.address()).restartBesidePeers();
+        daemon.with("comparePeers", peer.address()).restart();
 
         daemon.register(master());
 
@@ -508,11 +534,10 @@ final class BootstrapDaemonTest {
             daemon.with("bootstrapTimeoutSeconds", 1);
             bootstrapFrom(stalling.address());
 
-            await().ignoreExceptions()
-                    .untilAsserted(() -> assertThat(daemon.internals().syncNow().failures())
-                            .singleElement()
-                            .asString()
-                            .endsWith("not complete within bootstrapTimeoutSeconds"));
+            assertThat(daemon.internals().syncNow().failures())
+                    .singleElement()
+                    .asString()
+                    .endsWith("not complete within bootstrapTimeoutSeconds");
         }
     }
 

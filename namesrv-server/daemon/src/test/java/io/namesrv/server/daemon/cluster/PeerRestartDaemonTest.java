@@ -18,8 +18,10 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
@@ -461,6 +463,8 @@ final class PeerRestartDaemonTest {
         daemon.register(master());
         try (FakeNamesrv silent = FakeNamesrv.unresponsive();
                 LogLines log = new LogLines(PeerRepair.class)) {
+            PeerTimeouts defaults = PeerTimeouts.of(TestConfig.of());
+            daemon.with(new PeerTimeouts(Duration.ofSeconds(10), defaults.startWithSnapshot(), defaults.latePeers()));
             restartBeside(silent.address());
 
             assertThat(log.lines()) // also has the lines of concurrent tests, whose peers have other addresses

@@ -80,9 +80,12 @@ final class PeerDirectoryTest {
         });
 
         try (PeerDirectory directory = new PeerDirectory(
-                config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
+                config,
+                peers,
+                Optional::empty,
+                ServerClocks.withSystemTime(MonotonicClock.system()),
+                TestDaemon.LONG_PEER_TIMEOUTS)) {
             directory.poll().await(Duration.ofSeconds(30), Duration.ZERO);
-            await().until(() -> !directory.responding().isEmpty());
 
             assertThat(directory.responding())
                     .extracting(PeerView::address)
@@ -102,11 +105,12 @@ final class PeerDirectoryTest {
             NamesrvConfig config = TestConfig.of("bootstrapPeers=" + apache.address(), "brokerExpiredTimeMillis=90000");
             PeerAddresses peers = new PeerAddresses(config, () -> 0, InetAddress::getAllByName);
             try (PeerDirectory directory = new PeerDirectory(
-                    config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
-                await().until(() -> {
-                    directory.refresh();
-                    return !directory.responding().isEmpty();
-                });
+                    config,
+                    peers,
+                    Optional::empty,
+                    ServerClocks.withSystemTime(MonotonicClock.system()),
+                    TestDaemon.LONG_PEER_TIMEOUTS)) {
+                directory.refresh();
 
                 assertThat(directory.responding().get(0).brokers().listed())
                         .extracting(offer -> offer.broker().timeoutMillis())
@@ -122,7 +126,8 @@ final class PeerDirectoryTest {
         PeerAddresses peers =
                 new PeerAddresses(config, () -> 0, host -> addresses(Objects.requireNonNull(machine.get())));
         ServerClocks clocks = ServerClocks.withSystemTime(MonotonicClock.system());
-        try (PeerDirectory directory = new PeerDirectory(config, peers, Optional::empty, clocks)) {
+        try (PeerDirectory directory =
+                new PeerDirectory(config, peers, Optional::empty, clocks, TestDaemon.LONG_PEER_TIMEOUTS)) {
             directory.refresh();
             PeerClient first = directory.client("127.0.0.1:" + peer.port());
             directory.refresh();
@@ -146,7 +151,11 @@ final class PeerDirectoryTest {
         NamesrvConfig config = TestConfig.of("bootstrapPeers=" + enforcing + ";127.0.0.1:" + FreePorts.forServer());
         PeerAddresses peers = new PeerAddresses(config, () -> 0, InetAddress::getAllByName);
         try (PeerDirectory directory = new PeerDirectory(
-                config, peers, Optional::empty, ServerClocks.withSystemTime(MonotonicClock.system()))) {
+                config,
+                peers,
+                Optional::empty,
+                ServerClocks.withSystemTime(MonotonicClock.system()),
+                TestDaemon.LONG_PEER_TIMEOUTS)) {
             await().untilAsserted(() -> {
                 directory.poll().all().join();
                 assertThat(directory.views(name -> true))
@@ -156,6 +165,14 @@ final class PeerDirectoryTest {
                         .containsExactly(enforcing);
             });
         }
+    }
+
+    @Test
+    void grace_period_for_late_peers_follows_the_bootstrap_timeout() {
+        assertThat(PeerTimeouts.of(TestConfig.of()))
+                .isEqualTo(new PeerTimeouts(Duration.ofSeconds(3), Duration.ofMillis(800), Duration.ofSeconds(1)));
+        assertThat(PeerTimeouts.of(TestConfig.of("bootstrapTimeoutSeconds=600")).latePeers())
+                .hasSeconds(30);
     }
 
     @Test
@@ -175,7 +192,8 @@ final class PeerDirectoryTest {
                 config,
                 new PeerAddresses(config, () -> 0, resolver),
                 Optional::empty,
-                ServerClocks.withSystemTime(MonotonicClock.system()));
+                ServerClocks.withSystemTime(MonotonicClock.system()),
+                TestDaemon.LONG_PEER_TIMEOUTS);
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.namesrv.server.peer.repair;
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.server.support.Request.putKey;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerLiveInfo;
@@ -11,11 +12,9 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.OlderPeer;
-import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -51,20 +50,12 @@ final class PeerRepairDaemonTest extends PeerRepairFixture {
     /** Relays the tables of the peer, and lets a test delay or change the responses. */
     private FakeNamesrv relay(BiFunction<RemotingCommand, String, String> editor) throws IOException {
         return FakeNamesrv.unresponsive().respondWith(request -> {
-            Request relayed = Request.of(request.code()).body(request.bodyBytes());
-            for (Map.Entry<String, String> field : request.extFields().entrySet()) {
-                relayed = relayed.with(field.getKey(), field.getValue());
-            }
-            try (DaemonConnection connection = peer.connect()) {
-                Reply reply = connection.request(relayed);
-                return CompletableFuture.completedFuture(
-                        reply.code() == 0
-                                ? FakeNamesrv.body(editor.apply(request, reply.body()))
-                                        .withExtFields(reply.fields())
-                                : RemotingCommand.error(reply.code(), reply.remark()));
-            } catch (IOException e) {
-                return CompletableFuture.failedFuture(e);
-            }
+            RemotingCommand response = peer.respondTo(request);
+            String body = new String(response.bodyBytes(), UTF_8);
+            return CompletableFuture.completedFuture(
+                    response.code() == 0
+                            ? response.withBody(editor.apply(request, body).getBytes(UTF_8))
+                            : response);
         });
     }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
-import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.client.NamesrvClient;
+import io.namesrv.server.peer.directory.PeerTimeouts;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.Http;
@@ -18,6 +18,7 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -125,9 +126,7 @@ class ClusterUsageTest {
         assertThat(column(run("topics --kind system"), 0)).containsExactly("broker-a", "c1", "c1_REPLY_TOPIC");
     }
 
-    @Test
-    @MostlyWaits
-    void peers_that_deny_access_or_do_not_record_or_respond_are_not_covered() throws Exception {
+    private void restartPeerWithAccounts() throws Exception {
         Path accounts = Files.writeString(peer.home().resolve("acl.yml"), """
                 accounts:
                   - {accessKey: operators, secretKey: secret-of-operators, namesrvPerm: ADMIN}
@@ -135,9 +134,42 @@ class ClusterUsageTest {
                   - {address: 127.0.0.1, namesrvPerm: REGISTER}
                 """);
         peer.with("aclEnable", true).with("aclFile", accounts).restart();
-        try (FakeNamesrv apache = FakeNamesrv.responding(FakeNamesrv.body("listenPort=9876"));
-                FakeNamesrv frozen = FakeNamesrv.unresponsive()) {
-            start(peer.address(), apache.address(), frozen.address());
+    }
+
+    private void writeAccount() throws IOException {
+        Files.writeString(
+                daemon.home().resolve("conf/tools.yml"), "accessKey: operators\nsecretKey: secret-of-operators\n");
+    }
+
+    @Test
+    void server_without_peers_signs_its_queries_to_the_listed_servers() throws Exception {
+        restartPeerWithAccounts();
+        writeAccount();
+        daemon.with("nsaddrList", peer.address());
+        start();
+
+        assertThat(run("clients --topic orders").err()).contains(peer.address() + " is covered");
+    }
+
+    @Test
+    void peer_that_does_not_respond_is_not_covered() throws Exception {
+        daemon.with(new PeerTimeouts(Duration.ofMillis(200), Duration.ZERO, Duration.ZERO));
+        try (FakeNamesrv frozen = FakeNamesrv.unresponsive()) {
+            start(frozen.address());
+            observeTwoMinutes();
+
+            CommandResult result = run("topics --unused --json");
+
+            assertThat(result.exitCode()).isEqualTo(1);
+            assertThat(result.err()).contains(frozen.address() + " is not covered: ");
+        }
+    }
+
+    @Test
+    void peers_that_deny_access_or_do_not_record_are_not_covered() throws Exception {
+        restartPeerWithAccounts();
+        try (FakeNamesrv apache = FakeNamesrv.responding(FakeNamesrv.body("listenPort=9876"))) {
+            start(peer.address(), apache.address());
             observeTwoMinutes();
 
             CommandResult result = run("topics --unused --json");
@@ -146,11 +178,9 @@ class ClusterUsageTest {
             assertThat(result.err())
                     .contains(
                             peer.address() + " is not covered: access denied",
-                            apache.address() + " is not covered: does not record queries",
-                            frozen.address() + " is not covered: ");
+                            apache.address() + " is not covered: does not record queries");
 
-            Files.writeString(
-                    daemon.home().resolve("conf/tools.yml"), "accessKey: operators\nsecretKey: secret-of-operators\n");
+            writeAccount();
             await().untilAsserted(() ->
                     assertThat(run("clients --topic orders").err()).contains(peer.address() + " is covered"));
         }
