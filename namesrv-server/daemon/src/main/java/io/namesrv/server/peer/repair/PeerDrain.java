@@ -1,9 +1,13 @@
 package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicState;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.PeerView;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -39,10 +43,13 @@ record PeerDrain(String group, DrainExtent extent, Set<String> topics) {
                 .anyMatch(queue -> isWritable(queue.perm()));
     }
 
+    /** Uses a binary search, because a comparison calls this method for each group of each topic. */
     private static Stream<TopicQueueEntry> queuesOf(RouteInfoManager routes, String topic, String group) {
-        return routes.topic(topic).stream()
-                .flatMap(state -> state.queues().stream())
-                .filter(queue -> queue.brokerName().equals(group));
+        List<TopicQueueEntry> queues =
+                routes.topic(topic).map(TopicState::queues).orElse(List.of());
+        TopicQueueEntry key = new TopicQueueEntry(new QueueData(group, 0, 0, 0, 0), TopicQueueEntry.PermOverride.NONE);
+        int index = Collections.binarySearch(queues, key, Comparator.comparing(TopicQueueEntry::brokerName));
+        return index < 0 ? Stream.empty() : Stream.of(queues.get(index));
     }
 
     private static boolean isWritable(int perm) {
