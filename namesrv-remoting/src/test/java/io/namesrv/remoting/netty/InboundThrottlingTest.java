@@ -106,14 +106,15 @@ class InboundThrottlingTest {
     @Test
     @MostlyWaits
     void waiting_counts_neither_for_the_frame_deadline_nor_as_idle_time() throws IOException {
-        options.frameDeadline = Duration.ofSeconds(1);
-        options.idle = Duration.ofSeconds(1);
+        options.frameDeadline = Duration.ofSeconds(3);
+        options.idle = Duration.ofSeconds(3);
         start();
         congest();
         SocketClient waiting = sending(frame(ECHO, 500_000));
 
         await().until(() -> throttled.contains("2 registrationInFlightMax"));
         assertThat(sending(frame(ECHO, 100)).receive().bodyBytes()).hasSize(100);
+        await().until(() -> server.events.contains("closed 3 IDLE")); // so both limits have passed
         respond();
 
         assertThat(waiting.receive().bodyBytes()).hasSize(500_000);

@@ -66,7 +66,7 @@ class ManagedConnectionTest {
     }
 
     private ManagedConnection connection(String address) {
-        return client(ClientOptions.DEFAULT).connection(address);
+        return client(PATIENT).connection(address);
     }
 
     private static String address(TestServer server) {
@@ -120,8 +120,7 @@ class ManagedConnectionTest {
     @EnumSource
     void requests_are_answered_in_both_formats(SerializeType type) throws IOException {
         TestServer server = open(new TestServer());
-        ManagedConnection connection =
-                client(ClientOptions.DEFAULT.withSerializeType(type)).connection(address(server));
+        ManagedConnection connection = client(PATIENT.withSerializeType(type)).connection(address(server));
 
         TimedResponse response = connection
                 .send(request(TestServer.ECHO).withBody(new byte[] {1, 2, 3}), PATIENCE)
@@ -156,8 +155,7 @@ class ManagedConnectionTest {
     @Test
     void request_beyond_the_pending_limit_fails_immediately() throws IOException {
         TestServer server = open(new TestServer());
-        ManagedConnection connection =
-                client(ClientOptions.DEFAULT.withPendingMax(2)).connection(address(server));
+        ManagedConnection connection = client(PATIENT.withPendingMax(2)).connection(address(server));
         CompletableFuture<TimedResponse> first = connection.send(request(TestServer.MANUAL), PATIENCE);
         CompletableFuture<TimedResponse> second = connection.send(request(TestServer.MANUAL), PATIENCE);
 
@@ -188,31 +186,34 @@ class ManagedConnectionTest {
     }
 
     @Test
-    @MostlyWaits
     void unresponsive_server_is_reconnected() throws IOException {
-        RawServer server = open(new RawServer((socket, in) -> in.readAllBytes()));
+        RawServer server = open(new RawServer((socket, in) -> {
+            socket.getOutputStream().write(response(RawServer.request(in), "{}"));
+            in.readAllBytes();
+        }));
         ManagedConnection connection = connection(server.address());
 
-        assertThat(failure(connection.send(request(1), Duration.ofSeconds(1)))).isEqualTo(Reason.TIMEOUT);
-        assertThat(failure(connection.send(request(1), Duration.ofSeconds(1)))).isEqualTo(Reason.TIMEOUT);
+        for (int i = 0; i < 2; i++) {
+            connection.send(request(1), PATIENCE).join(); // only the first request of a connection gets a response
+            assertThat(failure(connection.send(request(1), SHORT))).isEqualTo(Reason.TIMEOUT);
+        }
 
         assertThat(server.connections()).isEqualTo(2);
         assertThat(connection.pending()).isZero();
     }
 
     @Test
+    @MostlyWaits
     void late_response_is_dropped_and_connection_stays_open() throws IOException {
         TestServer server = open(new TestServer());
         ManagedConnection connection = connection(address(server));
         CompletableFuture<TimedResponse> lateResponse =
-                connection.send(request(TestServer.MANUAL), Duration.ofMillis(500));
-        while (!lateResponse.isDone()) {
-            connection.send(request(TestServer.ECHO), PATIENCE).join();
-        }
+                connection.send(request(TestServer.MANUAL), Duration.ofSeconds(4));
+        connection.send(request(TestServer.ECHO), PATIENCE).join();
+        assertThat(failure(lateResponse)).isEqualTo(Reason.TIMEOUT);
 
         server.pendingResponses.get(0).complete(RemotingCommand.success());
 
-        assertThat(failure(lateResponse)).isEqualTo(Reason.TIMEOUT);
         assertThat(connection
                         .send(request(TestServer.ECHO), PATIENCE)
                         .join()
@@ -275,8 +276,8 @@ class ManagedConnectionTest {
     void oversized_response_is_rejected_by_its_length() throws IOException {
         TestServer server = open(new TestServer());
         String address = address(server);
-        ManagedConnection small = client(ClientOptions.DEFAULT.withAnswerMax(TestServer.LARGE_BYTES))
-                .connection(address);
+        ManagedConnection small =
+                client(PATIENT.withAnswerMax(TestServer.LARGE_BYTES)).connection(address);
 
         assertThat(failure(small.send(request(TestServer.LARGE), PATIENCE))).isEqualTo(Reason.INVALID_RESPONSE);
         assertThat(small.send(request(TestServer.ECHO), PATIENCE)
@@ -296,12 +297,11 @@ class ManagedConnectionTest {
     @MostlyWaits
     void idle_connection_is_closed_unless_a_request_is_pending() throws IOException {
         TestServer server = open(new TestServer());
-        ManagedConnection connection =
-                client(ClientOptions.DEFAULT.withIdle(SHORT)).connection(address(server));
+        ManagedConnection connection = client(PATIENT.withIdle(SHORT)).connection(address(server));
         CompletableFuture<TimedResponse> pending = connection.send(request(TestServer.MANUAL), PATIENCE);
         await().until(() -> !server.pendingResponses.isEmpty());
         // Waits for three idle times, measured by another client whose connection is closed when idle.
-        ManagedConnection other = client(ClientOptions.DEFAULT.withIdle(SHORT)).connection(address(server));
+        ManagedConnection other = client(PATIENT.withIdle(SHORT)).connection(address(server));
         for (int i = 0; i < 3; i++) {
             int before = server.events.size();
             other.send(request(TestServer.ECHO), PATIENCE).join();
@@ -324,7 +324,7 @@ class ManagedConnectionTest {
     @Test
     void closed_client_fails_pending_and_new_requests() throws Exception {
         TestServer server = open(new TestServer());
-        RemotingClient client = client(ClientOptions.DEFAULT);
+        RemotingClient client = client(PATIENT);
         ManagedConnection connection = client.connection(address(server));
         CompletableFuture<TimedResponse> pending = connection.send(request(TestServer.MANUAL), PATIENCE);
         await().until(() -> !server.pendingResponses.isEmpty());
@@ -346,14 +346,14 @@ class ManagedConnectionTest {
     @Test
     void client_can_be_closed_from_its_own_thread() throws IOException {
         TestServer server = open(new TestServer());
-        RemotingClient client = client(ClientOptions.DEFAULT);
+        RemotingClient client = client(PATIENT);
         ManagedConnection connection = client.connection(address(server));
         CompletableFuture<TimedResponse> pending = connection.send(request(TestServer.MANUAL), PATIENCE);
 
         connection
                 .send(request(TestServer.ECHO), PATIENCE)
-                .thenRun(client::close)
-                .orTimeout(1, TimeUnit.SECONDS)
+                .thenRun(() -> client.close(PATIENCE.multipliedBy(2)))
+                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join();
 
         assertThat(failure(pending)).isEqualTo(Reason.CLOSED);
@@ -363,7 +363,7 @@ class ManagedConnectionTest {
     void closing_completes_requests_in_flight() throws IOException {
         TestServer server = open(new TestServer());
         for (int round = 0; round < 30; round++) {
-            RemotingClient client = client(ClientOptions.DEFAULT);
+            RemotingClient client = client(PATIENT);
             ManagedConnection connection = client.connection(address(server));
             List<CompletableFuture<TimedResponse>> future = new ArrayList<>();
             Thread sender = new Thread(() -> {
@@ -479,7 +479,7 @@ class ManagedConnectionTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "host", "host:", ":1", "host:0", "host:65536", "a:b:1"})
     void invalid_address_is_rejected(String address) {
-        RemotingClient client = client(ClientOptions.DEFAULT);
+        RemotingClient client = client(PATIENT);
 
         assertThatIllegalArgumentException().isThrownBy(() -> client.connection(address));
     }

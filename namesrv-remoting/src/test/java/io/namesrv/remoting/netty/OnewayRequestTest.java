@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(LeakDetectionExtension.class)
 class OnewayRequestTest {
+    private static final Duration LONG = Duration.ofSeconds(20);
     private static final RemotingCommand NOTIFY = RemotingCommand.request(
             RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE, Map.of("minBrokerId", "0", "minBrokerAddr", "127.0.0.1:10911"));
 
@@ -77,10 +78,7 @@ class OnewayRequestTest {
         private final List<CompletableFuture<?>> results = new CopyOnWriteArrayList<>();
 
         Sender(int inFlight, int connections, Duration writeTimeout, Duration idle, SerializeType type) {
-            ClientOptions options = ClientOptions.DEFAULT
-                    .withPendingMax(inFlight)
-                    .withIdle(idle)
-                    .withSerializeType(type);
+            ClientOptions options = new ClientOptions(LONG, idle, inFlight, 1 << 24, type, 479, true, Optional.empty());
             this.client = new RemotingClient(options, Optional::empty, connections, InetAddress::getByName);
             this.writeTimeout = writeTimeout;
         }
@@ -108,7 +106,7 @@ class OnewayRequestTest {
     void request_arrives_as_oneway_in_the_configured_format() {
         for (SerializeType type : SerializeType.values()) {
             received.clear();
-            Sender sender = new Sender(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), type);
+            Sender sender = new Sender(256, 10, LONG, Duration.ofMinutes(1), type);
 
             sender.send(brokerAddress(), NOTIFY);
 
@@ -124,7 +122,7 @@ class OnewayRequestTest {
 
     @Test
     void requests_to_one_address_share_a_connection() {
-        Sender sender = new Sender(1000, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(1000, 10, LONG, Duration.ofMinutes(1), SerializeType.JSON);
 
         for (int i = 0; i < 100; i++) {
             sender.send(brokerAddress(), NOTIFY);
@@ -140,7 +138,7 @@ class OnewayRequestTest {
 
     @Test
     void idle_connection_is_closed_and_reopened() {
-        Sender sender = new Sender(10, 10, Duration.ofSeconds(5), Duration.ofMillis(200), SerializeType.JSON);
+        Sender sender = new Sender(10, 10, LONG, Duration.ofMillis(200), SerializeType.JSON);
         sender.send(brokerAddress(), NOTIFY);
         await().until(() -> connections.equals(List.of("opened", "closed")));
 
@@ -153,7 +151,7 @@ class OnewayRequestTest {
     @Test
     void requests_to_unreachable_or_invalid_addresses_are_dropped() throws IOException {
         int closedPort = FreePorts.forServer();
-        Sender sender = new Sender(256, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(256, 10, LONG, Duration.ofMinutes(1), SerializeType.JSON);
 
         for (String target :
                 new String[] {"127.0.0.1:" + closedPort, "", "nonsense", "a:b", ":1", "127.0.0.1:0", "x y z:1"}) {
@@ -173,7 +171,7 @@ class OnewayRequestTest {
             for (int i = 0; i < 50; i++) {
                 sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
             }
-            sender.send(brokerAddress(), NOTIFY);
+            sender.client.sendOneway(brokerAddress(), NOTIFY, LONG).join();
 
             await().until(() -> received.size() == 1);
             await().until(() -> sender.inFlight() == 0);
@@ -183,7 +181,7 @@ class OnewayRequestTest {
 
     @Test
     void requests_beyond_those_in_flight_are_dropped() throws IOException {
-        Sender sender = new Sender(3, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(3, 10, LONG, Duration.ofMinutes(1), SerializeType.JSON);
         try (ServerSocket stuckPeer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             for (int i = 0; i < 10; i++) {
                 sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[4 << 20]));
@@ -201,7 +199,7 @@ class OnewayRequestTest {
     void closing_releases_requests_in_flight() throws IOException {
         try (ServerSocket stuckPeer = new ServerSocket(0, 500, InetAddress.getLoopbackAddress())) {
             for (int round = 0; round < 50; round++) {
-                Sender sender = new Sender(256, 10, Duration.ofSeconds(20), Duration.ofMinutes(1), SerializeType.JSON);
+                Sender sender = new Sender(256, 10, LONG, Duration.ofMinutes(1), SerializeType.JSON);
                 for (int i = 0; i < 1 + round % 20; i++) {
                     sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
                 }
@@ -214,7 +212,7 @@ class OnewayRequestTest {
 
     @Test
     void requests_beyond_the_address_limit_are_dropped() throws IOException {
-        Sender sender = new Sender(10, 1, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(10, 1, LONG, Duration.ofMinutes(1), SerializeType.JSON);
         try (ServerSocket other = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             sender.send(brokerAddress(), NOTIFY);
             await().until(() -> received.size() == 1);
@@ -230,7 +228,7 @@ class OnewayRequestTest {
 
     @Test
     void closed_sender_drops_requests() {
-        Sender sender = new Sender(10, 10, Duration.ofSeconds(5), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(10, 10, LONG, Duration.ofMinutes(1), SerializeType.JSON);
         sender.client.close();
 
         sender.send(brokerAddress(), NOTIFY);

@@ -37,7 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the selection of servers and the processing of responses. */
 final class NamesrvClientTest {
     private static final String ADDR = "10.0.0.1:10911";
-    private static final Duration SHORT = Duration.ofSeconds(1);
+
+    /** Long enough for a healthy server on a slow machine. */
+    private static final Duration SHORT = Duration.ofSeconds(4);
 
     private final List<AutoCloseable> opened = new ArrayList<>();
     private final AtomicLong millis = new AtomicLong(-500);
@@ -178,8 +180,8 @@ final class NamesrvClientTest {
     void faster_server_replaces_a_slow_one_after_a_probe() throws IOException {
         FakeNamesrv slow = open(FakeNamesrv.unresponsive());
         FakeNamesrv fast = open(responding(route(ADDR)));
-        slow.respondWith(request ->
-                new CompletableFuture<RemotingCommand>().completeOnTimeout(route(ADDR), 1, TimeUnit.SECONDS));
+        slow.respondWith(request -> new CompletableFuture<RemotingCommand>()
+                .completeOnTimeout(route(ADDR), SHORT.toSeconds(), TimeUnit.SECONDS));
         NamesrvClient client = client(slow.address(), fast.address());
         assertThat(client.route("t1").join().server()).isEqualTo(slow.address());
         awaitMeasured(client);
@@ -187,7 +189,7 @@ final class NamesrvClientTest {
         assertThat(client.route("t1").join().server()).isEqualTo(fast.address());
 
         assertThat(order(client)).containsExactly(fast.address(), slow.address());
-        assertThat(client.servers().get(1).answerTime().orElseThrow()).isGreaterThan(Duration.ofMillis(900));
+        assertThat(client.servers().get(1).answerTime().orElseThrow()).isGreaterThan(SHORT.minusMillis(100));
         assertThat(slow.requests).hasSize(1);
     }
 
@@ -246,7 +248,7 @@ final class NamesrvClientTest {
         server.respondWith(request -> new CompletableFuture<RemotingCommand>()
                 .completeOnTimeout(
                         route("10.0.0.9:1").withExtField("routeVersion", "e-2"),
-                        SHORT.multipliedBy(2).toMillis(),
+                        SHORT.plusSeconds(1).toMillis(),
                         TimeUnit.MILLISECONDS));
 
         RouteAnswer next = client.route("t1", first, Duration.ofSeconds(10)).join();

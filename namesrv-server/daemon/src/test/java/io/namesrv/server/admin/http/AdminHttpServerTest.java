@@ -5,9 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.event.EventLog;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -171,8 +172,8 @@ class AdminHttpServerTest {
         }
     }
 
-    @Test
-    void request_timeout_applies_to_each_request_separately() {
+    /** Returns a connection on which time passes only if the test advances it. */
+    private EmbeddedChannel openWithFrozenTime() {
         EmbeddedChannel channel = new EmbeddedChannel() {
             @Override
             protected SocketAddress remoteAddress0() {
@@ -181,6 +182,12 @@ class AdminHttpServerTest {
         };
         channel.freezeTime();
         server.initPipeline(channel.pipeline());
+        return channel;
+    }
+
+    @Test
+    void request_timeout_applies_to_each_request_separately() {
+        EmbeddedChannel channel = openWithFrozenTime();
         for (int i = 0; i < 3; i++) {
             channel.writeInbound(Unpooled.copiedBuffer("GET /small HTTP/1.1\r\n", StandardCharsets.UTF_8));
             channel.advanceTimeBy(SHORT.requestTimeout().toMillis() - 1, TimeUnit.MILLISECONDS);
@@ -211,47 +218,54 @@ class AdminHttpServerTest {
         }
     }
 
-    /** Waits until the server closes an idle connection that was opened later than the others. */
-    private void exceedIdleTimeout() throws IOException {
-        try (Socket idle = open()) {
-            assertThat(readAll(idle)).isEmpty();
+    private static void request(EmbeddedChannel channel, String path) {
+        channel.writeInbound(Unpooled.copiedBuffer("GET " + path + " HTTP/1.1\r\n" + HEADERS, StandardCharsets.UTF_8));
+    }
+
+    private static void exceedIdleTimeout(EmbeddedChannel channel) {
+        channel.advanceTimeBy(SHORT.idleTimeout().toMillis() + 1, TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+    }
+
+    private static String closeAndRead(EmbeddedChannel channel) {
+        channel.finish();
+        StringBuilder text = new StringBuilder();
+        for (ByteBuf part = channel.readOutbound(); part != null; part = channel.readOutbound()) {
+            text.append(part.toString(StandardCharsets.ISO_8859_1));
+            part.release();
         }
+        return text.toString();
     }
 
     @Test
-    @MostlyWaits
-    void connection_that_waits_for_its_response_is_not_idle() throws Exception {
-        try (Socket socket = open()) {
-            write(socket, "GET /later HTTP/1.1\r\nConnection: close\r\n" + HEADERS);
-            exceedIdleTimeout();
-            pendingResponse.complete(AdminResponse.text(HttpResponseStatus.OK, "at last"));
+    void connection_that_waits_for_its_response_is_not_idle() {
+        EmbeddedChannel channel = openWithFrozenTime();
+        request(channel, "/later");
+        exceedIdleTimeout(channel);
+        pendingResponse.complete(AdminResponse.text(HttpResponseStatus.OK, "at last"));
 
-            assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").endsWith("at last\n");
-        }
+        assertThat(closeAndRead(channel)).startsWith("HTTP/1.1 200 ").endsWith("at last\n");
     }
 
     @Test
-    @MostlyWaits
-    void connection_that_reads_a_stream_is_not_idle() throws Exception {
-        try (Socket socket = open()) {
-            write(socket, "GET /stream HTTP/1.1\r\n" + HEADERS);
-            ChannelHandlerContext stream = streams.take();
-            exceedIdleTimeout();
-            stream.writeAndFlush(new DefaultHttpContent(Unpooled.copiedBuffer("still here", StandardCharsets.UTF_8)))
-                    .addListener(ChannelFutureListener.CLOSE);
+    void connection_that_reads_a_stream_is_not_idle() {
+        EmbeddedChannel channel = openWithFrozenTime();
+        request(channel, "/stream");
+        exceedIdleTimeout(channel);
+        var ignored = streams.remove()
+                .writeAndFlush(new DefaultHttpContent(Unpooled.copiedBuffer("still here", StandardCharsets.UTF_8)));
 
-            assertThat(readAll(socket)).startsWith("HTTP/1.1 200 ").contains("still here");
-        }
+        assertThat(closeAndRead(channel)).startsWith("HTTP/1.1 200 ").contains("still here");
     }
 
     @Test
     void pending_response_is_cancelled_when_caller_disconnects() throws Exception {
-        await().until(() -> {
-            try (Socket socket = open()) {
-                write(socket, "GET /later HTTP/1.1\r\n" + HEADERS);
-            }
-            return pendingResponse.isCancelled();
-        });
+        restartWith(LONG);
+        try (Socket socket = open()) {
+            write(socket, "GET /later HTTP/1.1\r\n" + HEADERS);
+        }
+
+        await().until(pendingResponse::isCancelled);
         assertThat(statuses()).isEmpty();
     }
 
@@ -284,15 +298,26 @@ class AdminHttpServerTest {
     }
 
     @Test
-    @MostlyWaits
-    void unread_responses_time_out_and_release_their_share_of_the_limit() throws Exception {
-        try (Socket first = requestBigResponse();
-                Socket second = requestBigResponse()) {
-            await().untilAsserted(() ->
-                    assertThat(get("/big")).startsWith("HTTP/1.1 200 ").hasSizeGreaterThan(BIG));
-            assertThat(List.of(readAll(first).length(), readAll(second).length()))
-                    .anyMatch(length -> length < BIG);
+    void unread_responses_time_out_and_release_their_share_of_the_limit() {
+        List<EmbeddedChannel> stalledReaders = List.of(openWithFrozenTime(), openWithFrozenTime());
+        for (EmbeddedChannel reader : stalledReaders) {
+            reader.pipeline().addFirst(new ChannelOutboundHandlerAdapter() {
+                @Override
+                public void flush(ChannelHandlerContext ctx) {
+                    // the response stays in the outbound buffer, as with a full socket
+                }
+            });
+            request(reader, "/big");
         }
+        EmbeddedChannel other = openWithFrozenTime();
+        request(other, "/big");
+
+        stalledReaders.forEach(AdminHttpServerTest::exceedIdleTimeout);
+        request(other, "/big");
+
+        assertThat(stalledReaders).noneMatch(EmbeddedChannel::isOpen);
+        assertThat(statuses()).containsExactly(200, 200, 503, 200);
+        assertThat(closeAndRead(other)).hasSizeGreaterThan(BIG);
     }
 
     /** Returns a connection whose request the server has handled, and does not read the response. */

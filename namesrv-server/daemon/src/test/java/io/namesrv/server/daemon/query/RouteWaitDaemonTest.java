@@ -273,7 +273,7 @@ final class RouteWaitDaemonTest {
     @Test
     void graceful_stop_sends_responses_to_waiting_callers_and_defers_no_more() throws Exception {
         daemon.with("enableShutdownGracefully", true)
-                .with("shutdownWaitTimeSeconds", 3)
+                .with("shutdownWaitTimeSeconds", 60)
                 .restart();
         daemon.register(master());
         Request current = watchRequest(ROUTE);
@@ -285,6 +285,7 @@ final class RouteWaitDaemonTest {
 
             assertThat(peer.nextReply().fields()).containsEntry("routeUnchanged", "true");
             assertThat(peer.request(current).fields()).containsEntry("routeUnchanged", "true");
+            stop.interrupt(); // ends the wait
             stop.join();
         }
     }

@@ -139,7 +139,7 @@ final class ScannerDaemonTest {
     @Test
     @MostlyWaits
     void idle_close_leaves_the_eviction_to_the_lease() throws Exception {
-        daemon.with("serverChannelMaxIdleTimeSeconds", 1).restart();
+        daemon.with("serverChannelMaxIdleTimeSeconds", 3).restart();
         connectClock();
         daemon.register(numbered(1));
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.json.TruncatedNames;
@@ -41,7 +42,7 @@ class ServerComparatorTest {
         return new CompareOptions(
                 Set.of(),
                 List.of(),
-                16,
+                32,
                 requestTimeout,
                 Duration.ofMillis(10),
                 Optional.empty(),
@@ -382,6 +383,7 @@ class ServerComparatorTest {
     }
 
     @Test
+    @MostlyWaits
     void unanswered_route_queries_are_one_difference_and_stop_after_a_limit() throws Exception {
         String topics = String.join(
                 "\",\"",
@@ -395,7 +397,7 @@ class ServerComparatorTest {
                                     ? FakeNamesrv.body("{\"topicList\":[\"" + topics + "\"]}")
                                     : respond(request, "a:1")));
         }
-        CompareOptions options = options(Duration.ofMillis(300));
+        CompareOptions options = options(Duration.ofSeconds(4));
 
         ComparisonResult comparison =
                 compare(options, both.get(0).address(), both.get(1).address());
