@@ -77,7 +77,8 @@ if not exist "%gc_dir%" mkdir "%gc_dir%"
 rem Each start creates a GC log. The newest 10 files stay; those of running processes cannot be deleted.
 for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^| findstr /r /c:"^gc-[0-9][0-9]*\.log"') do del "%gc_dir%\%%f" 2>nul
 
-"%java%" %collector% -XX:MaxTenuringThreshold=1 -XX:InlineSmallCode=1000 -Dio.netty.leakDetection.level=disabled %JAVA_OPT% %HEAP_OPTS% ^
+"%java%" -Dnamesrv.compat=org.apache.rocketmq.namesrv.NamesrvStartup ^
+ %collector% -XX:MaxTenuringThreshold=1 -XX:InlineSmallCode=1000 -Dio.netty.leakDetection.level=disabled %JAVA_OPT% %HEAP_OPTS% ^
  -XX:+ExitOnOutOfMemoryError -XX:-OmitStackTraceInFastThrow ^
  -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 ^
@@ -89,7 +90,6 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^
  -Dlogback.configurationFile="%install_dir%\conf\%logging%" -Dio.namesrv.installation="%install_dir%" ^
  %JAVA_OPT_EXT% ^
  -cp "%class_path%" ^
- -Dnamesrv.compat=org.apache.rocketmq.namesrv.NamesrvStartup ^
  io.namesrv.server.NamesrvStartup %*
 exit /b %ERRORLEVEL%
 

@@ -21,6 +21,16 @@ if [ "${1-}" = org.apache.rocketmq.namesrv.NamesrvStartup ]; then
     exec sh "$bin/mqnamesrv" "$@"
 fi
 
+# The first two options of mqnamesrv identify the server in the process list. They stay first, because BusyBox cuts long lines.
+class_marker=
+case ${1-},${2-} in
+    -Dnamesrv.compat=*,-Dio.namesrv.script=*)
+        class_marker=$1
+        script_marker=$2
+        shift 2
+        ;;
+esac
+
 # Sets java and java_version. The runtime of the distribution has priority, because JAVA_HOME often selects Java 8 for a broker.
 find_java() {
     java_version=
@@ -395,6 +405,7 @@ set -- $(supported_options "${JAVA_OPT-}") $(supported_options "$(heap_options)"
 # shellcheck disable=SC2046
 set -- $(default_option Tenur -XX:MaxTenuringThreshold=1; default_option InlineSmallCode -XX:InlineSmallCode=1000
     default_option leakDetection -Dio.netty.leakDetection.level=disabled) "$@"
+[ -z "$class_marker" ] || set -- "$class_marker" "$script_marker" "$@"
 
 # By default, glibc keeps freed memory in a pool for almost every thread, which wastes about 70 MB here.
 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
