@@ -282,8 +282,7 @@ public final class TopicEndpoints {
         String name = UserText.strip(typed);
         boolean literal = name.equals(typed)
                 || sources.routes().topic(typed).isPresent()
-                || sources.usage().missingTopics().stream()
-                        .anyMatch(missing -> missing.topic().equals(typed));
+                || sources.usage().missingTopics(typed::equals).findAny().isPresent();
         return literal ? typed : name;
     }
 

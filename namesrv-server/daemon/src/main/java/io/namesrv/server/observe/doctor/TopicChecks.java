@@ -22,8 +22,10 @@ import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
+import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -53,11 +55,9 @@ final class TopicChecks {
     /** Finds topics that clients keep querying, here or at a peer, and that do not exist. */
     void missing(Inspection inspection, Findings findings) {
         ClusterSources sources = inspection.sources();
-        Map<String, MissingTopic> missing = missingTopics(sources, inspection.now());
         // The check of unavailable topics reports the topics of lost groups.
-        missing.keySet()
-                .removeIf(topic -> !sources.removals().lostQueues(topic).isEmpty()
-                        || !sources.removals().replacedQueues(topic).isEmpty());
+        Set<String> lost = sources.removals().topicsOfAbsentGroups();
+        Map<String, MissingTopic> missing = missingTopics(sources, topic -> !lost.contains(topic), inspection.now());
         similar.keySet().retainAll(missing.keySet());
         if (missing.isEmpty()) {
             return;
@@ -93,19 +93,24 @@ final class TopicChecks {
     /** Returns the queues of replaced groups that clients still need. The other topics were probably given up with them. */
     static Map<String, List<RemovedQueues>> neededOfReplacedGroups(ClusterSources sources, Instant now) {
         Map<String, List<RemovedQueues>> needed = new HashMap<>();
-        missingTopics(sources, now)
-                .keySet()
-                .forEach(topic -> needed.put(topic, sources.removals().replacedQueues(topic)));
-        needed.values().removeIf(List::isEmpty);
+        RemovalHistory removals = sources.removals();
+        removals.topics().forEachOfGroups(removals.brokers().replacedGroups(), (topic, row) -> {
+            needed.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(row);
+        });
+        if (!needed.isEmpty()) {
+            needed.keySet()
+                    .retainAll(missingTopics(sources, needed::containsKey, now).keySet());
+        }
         return needed;
     }
 
-    private static Map<String, MissingTopic> missingTopics(ClusterSources sources, Instant now) {
+    private static Map<String, MissingTopic> missingTopics(
+            ClusterSources sources, Predicate<String> filter, Instant now) {
         Map<String, MissingTopic> all = new LinkedHashMap<>();
-        sources.usage().missingTopics().forEach(local -> all.put(local.topic(), local));
+        sources.usage().missingTopics(filter).forEach(local -> all.put(local.topic(), local));
         for (PeerView peer : sources.servers().peers()) {
             for (String topic : peer.responds() ? peer.brokers().missingTopics() : List.<String>of()) {
-                if (sources.routes().topic(topic).isEmpty()) {
+                if (filter.test(topic) && sources.routes().topic(topic).isEmpty()) {
                     all.putIfAbsent(
                             topic, new MissingTopic(topic, now, now, 0, List.of("clients of " + peer.address())));
                 }

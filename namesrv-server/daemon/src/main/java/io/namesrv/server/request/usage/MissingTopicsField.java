@@ -39,7 +39,7 @@ public final class MissingTopicsField {
 
     private synchronized String currentValue() {
         if (clock.millis() >= validUntil) {
-            value = JSON.toJSONString(usage.missingTopics().stream()
+            value = JSON.toJSONString(usage.missingTopics(topic -> true)
                     .limit(TOPICS_MAX)
                     .map(TopicUsage.MissingTopic::topic)
                     .toList());

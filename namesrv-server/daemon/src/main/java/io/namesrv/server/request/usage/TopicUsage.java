@@ -32,6 +32,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Records which clients query which topics. Each connection has its own state, so a repeated query needs no lock, and a
@@ -237,8 +239,11 @@ public final class TopicUsage implements ConnectionListener {
         return Duration.ofMillis(clock.millis() - startedAt);
     }
 
-    /** Returns the names that clients keep querying and that still have no route, oldest first. */
-    public List<MissingTopic> missingTopics() {
+    /**
+     * Returns the names that clients keep querying and that still have no route, oldest first. In a large outage, these
+     * are all topics, so the stream describes only the names that match the filter and that the caller reads.
+     */
+    public Stream<MissingTopic> missingTopics(Predicate<String> filter) {
         long millis = clock.millis();
         Map<String, Misses> totals = new HashMap<>();
         Map<String, List<Identity>> clients = new HashMap<>();
@@ -248,6 +253,9 @@ public final class TopicUsage implements ConnectionListener {
                 continue;
             }
             for (Misses misses : usage.misses()) {
+                if (!filter.test(misses.topic())) {
+                    continue;
+                }
                 if (misses.isPersistent(millis) || (misses.isCurrent(millis) && usage.hasUsed(misses.topic()))) {
                     totals.merge(misses.topic(), misses, Misses::plus);
                     clients.computeIfAbsent(misses.topic(), ignored -> new ArrayList<>())
@@ -270,8 +278,7 @@ public final class TopicUsage implements ConnectionListener {
                                 .map(Identity::address)
                                 .sorted()
                                 .limit(MISSING_CLIENTS_MAX)
-                                .toList()))
-                .toList();
+                                .toList()));
     }
 
     /** Returns the clients that have queried a topic and are connected, or were in the last ten minutes. */

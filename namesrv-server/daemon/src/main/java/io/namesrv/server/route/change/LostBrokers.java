@@ -352,15 +352,18 @@ public final class LostBrokers {
 
     /** Returns the groups that have lost brokers and no topics. A slave that returns alone registers no topics. */
     public Set<String> groups() {
-        return list().stream()
-                .map(LostBroker::name)
-                .filter(group -> routes.topicCount(group) == 0)
-                .collect(Collectors.toSet());
+        return withoutTopics(list().stream());
     }
 
-    /** Returns whether a new group has taken the address of a group's lost broker. */
-    synchronized boolean isReplaced(String group) {
-        return recent().anyMatch(loss -> loss.replaced && loss.broker.name().equals(group));
+    /** Returns the groups without topics of which a new group has taken an address. */
+    public synchronized Set<String> replacedGroups() {
+        return withoutTopics(recent().filter(loss -> loss.replaced).map(loss -> loss.broker));
+    }
+
+    private Set<String> withoutTopics(Stream<LostBroker> brokers) {
+        return brokers.map(LostBroker::name)
+                .filter(group -> routes.topicCount(group) == 0)
+                .collect(Collectors.toSet());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Clock;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -39,7 +40,7 @@ public record RemovalHistory(
         return brokers.version() + topics.version();
     }
 
-    /** Returns the queues that a topic had on the {@linkplain LostBrokers#groups lost groups}. */
+    /** Returns the queues that a topic had on the {@linkplain LostBrokers#groups lost groups}. Searches all losses. */
     public List<RemovedQueues> lostQueues(String topic) {
         Set<String> groups = brokers.groups();
         return topics.find(topic).stream()
@@ -48,11 +49,10 @@ public record RemovalHistory(
                 .toList();
     }
 
-    /** Returns the queues that a topic had on groups whose address a new group has taken. */
-    public List<RemovedQueues> replacedQueues(String topic) {
-        return topics.find(topic).stream()
-                .filter(row -> row.reason().isLossOfGroup()
-                        && brokers.isReplaced(row.queues().brokerName()))
-                .toList();
+    /** Returns the topics of the lost and the replaced groups. */
+    public Set<String> topicsOfAbsentGroups() {
+        Set<String> groups = new HashSet<>(brokers.groups());
+        groups.addAll(brokers.replacedGroups());
+        return topics.topicsOf(groups);
     }
 }

@@ -342,8 +342,21 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         return known.containsAll(groups);
     }
 
+    /** Returns the topics in the latest removal of each group. */
+    Set<String> topicsOf(Set<String> groups) {
+        Set<String> topics = new HashSet<>();
+        forEachOfGroups(groups, topics::contains, (topic, row) -> topics.add(topic));
+        return topics;
+    }
+
     /** Reports the rows of the latest removal of each group. Holds no lock while it calls {@code action}. */
     public void forEachOfGroups(Set<String> groups, BiConsumer<String, RemovedQueues> action) {
+        forEachOfGroups(groups, topic -> false, action);
+    }
+
+    /** @param isDone selects the topics whose remaining rows the caller does not need */
+    private void forEachOfGroups(
+            Set<String> groups, Predicate<String> isDone, BiConsumer<String, RemovedQueues> action) {
         if (groups.isEmpty()) {
             return;
         }
@@ -364,9 +377,13 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         for (GroupRemoval removal : Set.copyOf(latest.values())) {
             GroupQueuesRemoval removed = removal.rows;
             for (int i = 0; i < removed.topics().size(); i++) {
+                String topic = removed.topics().get(i);
                 for (TopicQueueEntry entry : removed.queues().get(i)) {
+                    if (isDone.test(topic)) {
+                        break;
+                    }
                     if (removal.equals(latest.get(entry.brokerName()))) {
-                        action.accept(removed.topics().get(i), removal.describe(entry));
+                        action.accept(topic, removal.describe(entry));
                     }
                 }
             }

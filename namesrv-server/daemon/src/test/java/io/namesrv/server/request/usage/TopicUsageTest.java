@@ -82,15 +82,15 @@ class TopicUsageTest {
     void name_is_missing_while_a_client_keeps_querying_it() throws IOException {
         DaemonConnection producer = connect();
         query(producer, "ordres", "ordres");
-        assertThat(usage().missingTopics()).isEmpty();
+        assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
         advance(30);
         query(producer, "ordres");
-        assertThat(usage().missingTopics())
+        assertThat(usage().missingTopics(any -> true).toList())
                 .extracting(MissingTopic::topic, MissingTopic::queries, MissingTopic::clients)
                 .containsExactly(tuple("ordres", 3L, List.of(address(producer))));
         assertThat(clients("ordres")).containsExactly(address(producer));
         advance(46);
-        assertThat(usage().missingTopics()).isEmpty();
+        assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
     }
 
     @Test
@@ -100,12 +100,14 @@ class TopicUsageTest {
         advance(3);
         query(producer, "created", "ordres");
         daemon.register(TestBroker.numbered(2).topics(new Topic("created"), new Topic("other")));
-        assertThat(usage().missingTopics()).extracting(MissingTopic::topic).containsExactly("ordres");
+        assertThat(usage().missingTopics(any -> true).toList())
+                .extracting(MissingTopic::topic)
+                .containsExactly("ordres");
         assertThat(usage().askedTopics().contains("created")).isTrue();
         producer.close();
         await().until(() -> usage().clients("ordres").oneOff() == 1);
         advance(11);
-        assertThat(usage().missingTopics()).isEmpty();
+        assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
     }
 
     @Test
@@ -128,7 +130,7 @@ class TopicUsageTest {
             query(connect(), "ordres");
             advance(5);
         }
-        assertThat(usage().missingTopics()).isEmpty();
+        assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
     }
 
     @Test
@@ -140,7 +142,9 @@ class TopicUsageTest {
         for (int i = 0; i < 10; i++) {
             query(proxy, names("random" + i, 100));
         }
-        assertThat(usage().missingTopics()).extracting(MissingTopic::topic).containsExactly("ordres");
+        assertThat(usage().missingTopics(any -> true).toList())
+                .extracting(MissingTopic::topic)
+                .containsExactly("ordres");
         assertThat(usage().clients("random00").complete()).isFalse();
         assertThat(usage().clients("idle").complete()).isTrue();
         assertThat(usage().askedTopics().isComplete()).isTrue();
@@ -200,7 +204,7 @@ class TopicUsageTest {
         }
         assertThat(clients("idle")).isEmpty();
         assertThat(clients("orders")).containsExactly(address(shared));
-        assertThat(usage().missingTopics()).isEmpty();
+        assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
         assertThat(usage().askedTopics().contains("idle")).isFalse();
 
         try (DaemonConnection mqadmin = connect()) {

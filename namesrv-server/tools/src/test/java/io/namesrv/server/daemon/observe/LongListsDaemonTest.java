@@ -207,6 +207,27 @@ class LongListsDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void queried_topics_of_lost_groups_are_unavailable_and_not_missing() throws Exception {
+        try (DaemonConnection zone = daemon.connect()) {
+            TestDaemon.register(zone, broker(1, "orders", "invoices"));
+            TestDaemon.register(zone, broker(2, "orders", "payments"));
+        }
+        await().until(() -> daemon.internals().lostBrokers().list().size() == 2);
+        for (String topic : List.of("orders", "invoices", "payments", "unknown")) {
+            keepQuerying(topic);
+        }
+
+        await().untilAsserted(() -> {
+            JSONObject problems = http.json("/api/v1/problems");
+            assertThat(problems.getIntValue("unavailableTopics")).isEqualTo(3);
+            assertThat(problems.getList("items", JSONObject.class))
+                    .filteredOn(problem -> problem.get("check").equals("topic_missing"))
+                    .extracting(problem -> problem.get("object"))
+                    .containsExactly("unknown");
+        });
+    }
+
+    @Test
     void terminal_keeps_the_column_by_which_clients_are_sorted() throws Exception {
         daemon.register(broker(1));
 
