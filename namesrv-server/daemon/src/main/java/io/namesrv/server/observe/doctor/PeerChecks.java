@@ -90,8 +90,7 @@ final class PeerChecks {
         latestComparison(inspection, findings)
                 .ifPresent(comparison -> comparison.differingGroups().forEach((name, byServer) -> {
                     // An outage that this server has noticed is the cause, and has its own finding.
-                    if (inspection.states().outages().stream()
-                            .noneMatch(outage -> outage.group().equals(name))) {
+                    if (!inspection.states().hasOutage(name)) {
                         findings.add(describeGroup(name, byServer, comparison, inspection));
                     }
                 }));

@@ -72,6 +72,7 @@ final class TopicDiagnosis {
     private final GroupStates states;
     private final boolean withAges;
     private final Map<String, String> orderConfs;
+    private final Map<String, Set<String>> staleTopics;
 
     /** The groups with a master, and with any member, that is in the routes and is not known to be down. */
     private final Set<String> withMaster = new HashSet<>();
@@ -84,6 +85,7 @@ final class TopicDiagnosis {
         this.inspection = inspection;
         this.states = inspection.states();
         this.withAges = withAges;
+        this.staleTopics = sources.anomalies().staleTopics();
         this.orderConfs = inspection.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE)
                 ? sources.namespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)
                 : Map.of();
@@ -395,12 +397,11 @@ final class TopicDiagnosis {
 
     /** Returns the groups that create a topic when a producer sends to it. */
     List<String> autoCreators() {
-        Map<String, Set<String>> stale = sources.anomalies().staleTopics();
         return queuesOf(AUTO_CREATE).stream()
                 .filter(entry ->
                         isWritable(AUTO_CREATE, entry) && (entry.declared().perm() & PermName.INHERIT) != 0)
                 .map(TopicQueueEntry::brokerName)
-                .filter(group -> !stale.getOrDefault(group, Set.of()).contains(AUTO_CREATE))
+                .filter(group -> !staleTopics.getOrDefault(group, Set.of()).contains(AUTO_CREATE))
                 .toList();
     }
 

@@ -63,6 +63,11 @@ public final class GroupStates {
         return outages;
     }
 
+    /** Returns whether any member of a group has an outage. */
+    public boolean hasOutage(String group) {
+        return outagesByGroup.containsKey(group);
+    }
+
     /** Returns the state of a group. A failure has priority over a missing permission. */
     public GroupState of(String group) {
         Outage outage = outageOf(group).orElse(null);

@@ -6,6 +6,9 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -39,9 +42,14 @@ public final class PlannedWork {
      * @param wasDrained whether the change that the caller describes has ended a drain
      */
     public boolean isOutOfService(String group, boolean wasDrained) {
-        return lost.missingMasters().stream()
-                .filter(master -> master.name().equals(group))
-                .findFirst()
+        return groupsOutOfService(wasDrained).test(group);
+    }
+
+    /** Like {@link #isOutOfService}, but reads the losses once for many groups. */
+    public Predicate<String> groupsOutOfService(boolean wasDrained) {
+        Map<String, LostBroker> masters = new HashMap<>();
+        lost.missingMasters().forEach(master -> masters.putIfAbsent(master.name(), master));
+        return group -> Optional.ofNullable(masters.get(group))
                 .map(LostBroker::outOfService)
                 .orElseGet(() -> !failedInService.contains(group) && (wasDrained || !routes.isInService(group)));
     }

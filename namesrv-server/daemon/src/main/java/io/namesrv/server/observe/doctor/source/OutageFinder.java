@@ -35,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -185,6 +186,8 @@ public final class OutageFinder {
         }
         intervals.observe(brokers);
         brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
+        Predicate<String> isOutOfService = sources.removals().plannedWork().groupsOutOfService(false);
+        all.replaceAll(own -> isOutOfService.test(own.broker().brokerName()) ? own.asOutOfService() : own);
         for (LostBroker lost : lostBrokers) {
             all.add(new Observation(
                     identityOf(lost),
@@ -199,13 +202,8 @@ public final class OutageFinder {
     }
 
     /** Describes a rejected or borrowed broker, whose outage has no known start. */
-    private Observation undated(BrokerIdentity broker, Kind kind, String detail, Instant now) {
-        return new Observation(
-                broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, isOutOfService(broker));
-    }
-
-    private boolean isOutOfService(BrokerIdentity broker) {
-        return sources.removals().plannedWork().isOutOfService(broker.brokerName(), false);
+    private static Observation undated(BrokerIdentity broker, Kind kind, String detail, Instant now) {
+        return new Observation(broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, false);
     }
 
     /** Adds a shutdown or a drain that only peers have seen, because the broker did not reach this server. */
@@ -258,13 +256,7 @@ public final class OutageFinder {
         long observedAt = silentSince == null ? lastSeen : silentSince;
         Instant since = now.minusMillis(millis - Math.min(lastSeen, observedAt));
         return Optional.of(new Observation(
-                identity,
-                kind,
-                since,
-                now.minusMillis(millis - observedAt),
-                lateAfterMillis,
-                "",
-                isOutOfService(identity)));
+                identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, "", false));
     }
 
     /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
