@@ -18,6 +18,7 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.core.internal.SplitRegistration;
 import io.namesrv.core.route.RegistrationTopicWriter.Existing;
 import java.util.ArrayList;
 import java.util.List;
@@ -283,17 +284,20 @@ final class RegisterBrokerOperation {
         if (deleteMissing && registration.table().mappings().isEmpty()) {
             topics.missingTopics().forEach(entry -> transaction.removeTopic(entry.topic(), broker.brokerName()));
         }
-        if (holder == null || holder.isProvisional()) {
-            // The other parts of a split registration need time to confirm their topics.
-            tables.restoredQueueDeadlines.computeIfPresent(
-                    broker.brokerName(), (group, deadline) -> Math.max(deadline, now + Lease.RECONNECT_MILLIS));
-        }
         if (mayHaveRestarted() && !tables.witnessedDrains.contains(broker.brokerName())) {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
         boolean alreadyWritten = tables.registrationCache.recordPart(registration, sameVersion);
+        long unconfirmed = tables.topicQueueTable.restored();
         conflicts.addAll(topics.write(transaction, alreadyWritten ? Existing.UPDATE_MAPPINGS : existing));
+        boolean isNewPart = SplitRegistration.hasSizeOfPart(registration.table().size())
+                && tables.topicQueueTable.restored() < unconfirmed;
+        if (holder == null || holder.isProvisional() || isNewPart) {
+            // The next part needs time to confirm its topics: a name server that hangs delays each part by 24 seconds.
+            tables.restoredQueueDeadlines.computeIfPresent(
+                    broker.brokerName(), (group, deadline) -> Math.max(deadline, now + Lease.RECONNECT_MILLIS));
+        }
         if (topics.skipped().isPresent()) {
             tables.registrationCache.markIncomplete(broker);
         }

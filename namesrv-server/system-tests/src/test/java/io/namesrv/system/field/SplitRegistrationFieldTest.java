@@ -3,21 +3,27 @@ package io.namesrv.system.field;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.Http;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
+import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.Route;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class SplitRegistrationFieldTest {
     private static final int READ_ONLY = 4;
+    private static final int STORED_TOPICS = 1500;
 
     @Test
     void topics_that_change_while_the_name_server_is_down_are_right_after_its_restart(
@@ -81,6 +88,64 @@ final class SplitRegistrationFieldTest {
                             .contains("Split"));
             second.stopCleanly();
         }
+    }
+
+    @Test
+    void killed_broker_that_returns_beside_a_hung_name_server_keeps_all_routes(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        int port = FreePorts.forServer();
+        BrokerSetup broker = Clusters.master("field-a")
+                .with("enableSplitRegistration", "true")
+                .with("splitRegistrationSize", "512")
+                .with("registerNameServerPeriod", "10000");
+        try (Processes processes = new Processes()) {
+            NamesrvProcess first = processes.add(NamesrvProcess.start(directory, port, Map.of()));
+            NamesrvProcess other =
+                    processes.add(NamesrvProcess.start(Files.createDirectory(directory.resolve("other"))));
+            ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, first.address() + ";" + other.address());
+            storeTopics(peers.createHome(broker.label()));
+            ChildProcess killed = processes.add(peers.startBroker(broker));
+            // Each split registration raises the data version, and the broker does not save that.
+            await().during(Duration.ofSeconds(25))
+                    .atMost(Duration.ofMinutes(2))
+                    .until(() -> countTopics(first) == STORED_TOPICS);
+            first.stopCleanly();
+            killed.kill();
+            NamesrvProcess second = processes.add(NamesrvProcess.start(directory, port, Map.of()));
+
+            FutureTask<Void> hang = new FutureTask<>(() -> {
+                other.suspendFor(Duration.ofSeconds(130));
+                return null;
+            });
+            FutureTask<ChildProcess> start = new FutureTask<>(() -> processes.add(peers.startBroker(broker)));
+            new Thread(hang).start();
+            new Thread(start).start();
+            try {
+                await().atMost(Duration.ofMinutes(4))
+                        .pollInterval(Duration.ofMillis(500))
+                        .failFast(() -> assertThat(countTopics(second)).isEqualTo(STORED_TOPICS))
+                        .until(hang::isDone);
+            } finally {
+                start.get();
+                hang.get();
+            }
+            second.stopCleanly();
+        }
+    }
+
+    private static void storeTopics(Path brokerHome) throws IOException {
+        Map<String, Object> table = IntStream.range(0, STORED_TOPICS)
+                .mapToObj(i -> "Split" + i)
+                .collect(Collectors.toMap(name -> name, name -> Map.of("topicName", name)));
+        Files.writeString(
+                Files.createDirectories(brokerHome.resolve("store/config")).resolve("topics.json"),
+                JSON.toJSONString(Map.of("topicConfigTable", table)));
+    }
+
+    private static long countTopics(NamesrvProcess server) {
+        String topics = server.send(RawQuery.of(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, Map.of()))
+                .body();
+        return Pattern.compile("Split").matcher(topics).results().count();
     }
 
     @Test

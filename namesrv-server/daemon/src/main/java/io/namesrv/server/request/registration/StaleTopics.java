@@ -3,6 +3,7 @@ package io.namesrv.server.request.registration;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.internal.SplitRegistration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,8 +33,9 @@ final class StaleTopics {
 
     private static final int SYSTEM_TOPICS_MAX = 32;
 
-    /** A registration with a round number of topics is probably a part: {@code splitRegistrationSize} is 800 by default. */
-    private static final int ROUND_SIZE = 100;
+    /** The system topics that a broker with a new store can lack until its first transaction. */
+    private static final Set<String> TRANSACTION_TOPICS =
+            Set.of("RMQ_SYS_TRANS_HALF_TOPIC", "RMQ_SYS_TRANS_OP_HALF_TOPIC", "TRANS_CHECK_MAX_TIME_TOPIC");
 
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
@@ -45,7 +47,8 @@ final class StaleTopics {
      * Applies a registration that has fewer topics than the routes of its group.
      *
      * @param returned whether the master is new in its group; it then registers its whole table
-     * @param newStore whether the master has lost its store, and so the system topics that it creates on demand
+     * @param newStore whether the data version has decreased. The master may have lost its store, but a killed master
+     *     that splits its table also returns with an older version.
      * @param routed supplies the topics in the routes of the group
      * @return whether the omitted topics are stale unless they are registered within {@link #RETURN_MILLIS}
      */
@@ -72,8 +75,9 @@ final class StaleTopics {
                     .filter(topic -> !topics.contains(topic))
                     .toList();
             seemsWhole = returned
-                    && topics.size() % ROUND_SIZE != 0
-                    && (newStore || systemTopicsOf(group, omitted).isEmpty());
+                    && !SplitRegistration.hasSizeOfPart(registration.table().size())
+                    && systemTopicsOf(group, omitted).stream()
+                            .allMatch(topic -> newStore && TRANSACTION_TOPICS.contains(topic));
             suspect(omitted, now + (seemsWhole ? RETURN_MILLIS : CONFIRMATION_MILLIS));
         } else {
             // The registration has either new topics, or a part of a table whose next part can clear the suspects.

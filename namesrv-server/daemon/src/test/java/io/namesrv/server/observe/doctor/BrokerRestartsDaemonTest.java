@@ -9,6 +9,10 @@ import io.namesrv.server.support.ProblemsFixture;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +60,7 @@ class BrokerRestartsDaemonTest extends ProblemsFixture {
         "an empty store, 1, TBW102 b1, false",
         "a deleted topic, 10, TBW102 b1 RMQ_SYS_TRANS_HALF_TOPIC, false",
         "a part of the table, 10, TBW102 b1, true",
+        "a small part after a kill, 1, TBW102 RMQ_SYS_TRANS_HALF_TOPIC, true",
         "two new topics, 10, new1 new2, true",
         "a single topic, 1, TBW102, true"
     })
@@ -74,6 +79,36 @@ class BrokerRestartsDaemonTest extends ProblemsFixture {
         daemon.internals().scanNow();
 
         assertThat(daemon.routes().topic("orders").isPresent()).as(cause).isEqualTo(stays);
+    }
+
+    /** The first part has all system topics, and the last one arrives after the usual lifetime of restored topics. */
+    @Test
+    void restored_topics_stay_while_the_delayed_parts_of_their_master_arrive() throws Exception {
+        List<String> parts = IntStream.range(0, 8)
+                .mapToObj(part -> IntStream.range(0, 128)
+                        .mapToObj(i -> part + i == 0 ? "TBW102" : "t" + part + "-" + i)
+                        .collect(Collectors.joining(" ")))
+                .toList();
+        daemon.with("routeSnapshotEnable", true).restart();
+        daemon.register(withTopics(String.join(" ", parts) + " deleted").counter(9));
+        daemon.restart();
+        clock.setTickTask(() -> daemon.internals().tick());
+
+        for (int i = 0; i < parts.size(); i++) {
+            assertThat(daemon.routes().topicCount("b1")).isEqualTo(8 * 128 + 1);
+            registerAndWait(parts.get(i), i);
+        }
+        registerAndWait(parts.get(0), parts.size());
+
+        assertThat(daemon.routes().topicsOfBroker("b1")).hasSize(8 * 128).doesNotContain("deleted");
+    }
+
+    private void registerAndWait(String topics, long counter) throws IOException {
+        daemon.request(withTopics(topics)
+                .dataVersion(new DataVersion(0, 1_800_000_000_000L, counter))
+                .register());
+        clock.advance(24_000);
+        daemon.internals().scanNow();
     }
 
     private static TestBroker withTopics(String names) {
