@@ -3,9 +3,11 @@ package io.namesrv.server.config;
 import io.namesrv.server.config.PropertiesEditor.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds mistakes in the lines of a properties file: unknown and repeated keys, lost backslashes, and stray text. */
@@ -55,7 +57,13 @@ final class EntryChecker {
 
     private void reportUnknown(List<Entry> entries) {
         ConfigProblems found = new ConfigProblems();
-        entries.forEach(entry -> UnknownKeys.report(entry, file, found));
+        Set<String> meant = new HashSet<>();
+        for (Entry entry : entries) {
+            // The first mistake in the name of each setting does not count towards the limit.
+            boolean isNamed = entries.size() > UNKNOWN_KEYS_MAX
+                    && UnknownKeys.suggest(entry).filter(meant::add).isPresent();
+            UnknownKeys.report(entry, file, isNamed ? problems : found);
+        }
         found.errors().stream().limit(UNKNOWN_KEYS_MAX).forEach(problems::error);
         found.warnings().stream().limit(UNKNOWN_KEYS_MAX).forEach(problems::warning);
         if (Math.max(found.errors().size(), found.warnings().size()) > UNKNOWN_KEYS_MAX) {

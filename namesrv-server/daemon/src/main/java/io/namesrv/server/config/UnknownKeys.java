@@ -106,7 +106,7 @@ final class UnknownKeys {
 
     /** Reports an unknown key of a file. The startup fails if the key looks like a restriction of access. */
     static void report(PropertiesEditor.Entry entry, ConfigSource source, ConfigProblems problems) {
-        String text = entry.key().matches("export|set") ? entry.key() + " " + entry.value() : entry.key();
+        String text = textOf(entry);
         Matcher separator = SEPARATOR.matcher(text);
         boolean hasSeparator = separator.find();
         String name = hasSeparator ? text.substring(0, separator.start()) : text;
@@ -123,6 +123,10 @@ final class UnknownKeys {
                 "unknown setting " + UntrustedText.sanitizeForLog(name) + UntrustedText.sanitizeForLog(hint) + ", from "
                         + source.atLine(entry.lineNumber()).location(),
                 problems);
+    }
+
+    private static String textOf(PropertiesEditor.Entry entry) {
+        return entry.key().matches("export|set") ? entry.key() + " " + entry.value() : entry.key();
     }
 
     /** Reports environment variables and system properties that begin like settings but are unknown. */
@@ -169,6 +173,12 @@ final class UnknownKeys {
      */
     private static boolean isHarmless(String name, String value) {
         return OFF.contains(value.toLowerCase(Locale.ROOT)) != name.equals(TlsKeys.TEST_MODE.name());
+    }
+
+    /** Returns the known key that the line of a file resembles. A TLS setting stands for itself. */
+    static Optional<String> suggest(PropertiesEditor.Entry entry) {
+        String name = SEPARATOR.split(textOf(entry), 2)[0];
+        return TlsKeys.find(name).isPresent() ? Optional.of(name) : suggest(name);
     }
 
     /** Returns the known key that a user probably meant. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a large file of another kind causes only a few messages. */
 class WrongFileTest {
@@ -37,6 +39,16 @@ class WrongFileTest {
                 .last()
                 .asString()
                 .startsWith("50 unknown settings in all (is this the settings file of a name server?)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"listenPrt=9877", "export listenPort=9877", "port=9877"})
+    void misspelt_setting_after_many_unknown_settings_is_named(String line) throws Exception {
+        assertThat(warningsFor("INFO: started\n".repeat(50) + (line + "\n").repeat(50)))
+                .hasSize(12)
+                .first()
+                .asString()
+                .contains("(did you mean listenPort?)");
     }
 
     @Test
