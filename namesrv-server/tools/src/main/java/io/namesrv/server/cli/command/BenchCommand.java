@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.bench.Benchmark;
 import io.namesrv.server.bench.Series;
@@ -184,7 +187,14 @@ public final class BenchCommand extends CliCommand implements Callable<Integer> 
     }
 
     private void printTable(List<Series> results, String baseServer) {
-        Table table = new Table("METRIC", "SERVER", ">MEDIAN", ">MIN?1", ">MAX?2", ">RATIO", ">TO BASELINE?3");
+        Table table = new Table(
+                left("METRIC"),
+                left("SERVER"),
+                right("MEDIAN"),
+                right("MIN").optional(1),
+                right("MAX").optional(2),
+                right("RATIO"),
+                right("TO BASELINE").optional(3));
         for (Series series : results) {
             table.row(
                     series.metric().label(),

@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.server.admin.api.BrokerEndpoints;
 import io.namesrv.server.admin.api.BrokerEndpoints.Broker;
 import io.namesrv.server.admin.api.TextFilter;
@@ -29,20 +32,20 @@ public final class BrokersCommand extends ListCommand<Broker> {
         super(
                 "/api/v1/brokers",
                 Broker.class,
-                "CLUSTER?3",
-                "NAME",
-                ">ID",
-                "ROLE?8",
-                "ADDRESS",
-                "STATE",
-                ">SEEN?2",
-                ">TIMEOUT?9",
-                ">TOPICS?5",
-                ">VERSION?10",
-                "WRITABLE?7",
-                "RELEASE?6",
-                "SERVICE?1",
-                "ZONE?4");
+                left("CLUSTER").optional(2),
+                left("NAME"),
+                right("ID"),
+                left("ROLE").optional(7),
+                left("ADDRESS"),
+                left("STATE"),
+                right("SEEN").optional(1),
+                right("TIMEOUT").optional(8),
+                right("TOPICS").optional(4),
+                right("VERSION").optional(9),
+                left("WRITABLE").optional(6),
+                left("RELEASE").optional(5),
+                left("SERVICE"),
+                left("ZONE").optional(3));
     }
 
     @Override

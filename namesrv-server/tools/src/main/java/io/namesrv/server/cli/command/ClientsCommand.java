@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ConnectionEndpoints.Client;
@@ -46,23 +49,23 @@ public final class ClientsCommand extends ListCommand<Client> {
         super(
                 "/api/v1/clients",
                 Client.class,
-                ">ID?15",
-                "REMOTE",
-                "KIND",
-                "LANGUAGE?2",
-                "VERSION?3",
-                "TLS?7",
-                "CERTIFICATE?10",
-                "ACCOUNT?6",
-                "SIGNATURE?8",
-                "ACCESS?1",
-                "SINCE?14",
-                ">IDLE?4",
-                ">REQUESTS?5",
-                ">IN?12",
-                ">OUT?13",
-                ">PENDING?11",
-                "BROKERS?9");
+                right("ID").optional(14),
+                left("REMOTE"),
+                left("KIND"),
+                left("LANGUAGE").optional(1),
+                left("VERSION").optional(2),
+                left("TLS").optional(6),
+                left("CERTIFICATE").optional(9),
+                left("ACCOUNT").optional(5),
+                left("SIGNATURE").optional(7),
+                left("ACCESS"),
+                left("SINCE").optional(13),
+                right("IDLE").optional(3),
+                right("REQUESTS").optional(4),
+                right("IN").optional(11),
+                right("OUT").optional(12),
+                right("PENDING").optional(10),
+                left("BROKERS").optional(8));
     }
 
     @Override
@@ -100,7 +103,12 @@ public final class ClientsCommand extends ListCommand<Client> {
                 client,
                 "/api/v1/topics/" + AdminClient.urlEncode(name) + "/clients",
                 ClusterUsage.Client.class,
-                new Table("ADDRESS", "LANGUAGE?1", "VERSION?2", "LAST QUERY?3", "SERVER?4"),
+                new Table(
+                        left("ADDRESS"),
+                        left("LANGUAGE").optional(1),
+                        left("VERSION").optional(2),
+                        left("LAST QUERY"),
+                        left("SERVER").optional(3)),
                 (user, table) -> table.row(
                         user.address(),
                         user.language(),

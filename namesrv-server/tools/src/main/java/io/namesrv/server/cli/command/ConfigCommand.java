@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
@@ -17,7 +19,13 @@ public final class ConfigCommand extends ListCommand<SettingInfo> {
     private boolean changed;
 
     public ConfigCommand() {
-        super("/api/v1/config", SettingInfo.class, "KEY", "VALUE", "MUTABLE?2", "SOURCE?1");
+        super(
+                "/api/v1/config",
+                SettingInfo.class,
+                left("KEY"),
+                left("VALUE"),
+                left("MUTABLE").optional(1),
+                left("SOURCE"));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+
 import io.namesrv.core.Plurals;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.ProblemPrinter;
@@ -37,7 +39,7 @@ public final class DoctorCommand extends AdminCommand {
 
     /** Prints a row for each check with findings and for each skipped check, and counts the others. */
     private void printResults(List<CheckResult> checks) {
-        Table table = new Table("CHECK", "RESULT");
+        Table table = new Table(left("CHECK"), left("RESULT"));
         int passed = 0;
         List<CheckResult> problemsFirst = checks.stream()
                 .sorted(Comparator.comparing(check -> check.total() == 0))

@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+
 import io.namesrv.core.Plurals;
 import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
 import io.namesrv.server.admin.api.ExplainEndpoint.Step;
@@ -49,7 +51,7 @@ public final class ExplainCommand extends AdminCommand {
                         .filter(step -> failed.contains(step) || step.broker().isEmpty())
                         .toList()
                 : steps;
-        Table table = new Table("STEP", "RESULT", "DETAIL");
+        Table table = new Table(left("STEP"), left("RESULT"), left("DETAIL"));
         for (Step step : shown) {
             StyledText mark = step.ok() ? new StyledText("ok", AnsiStyle.GOOD) : new StyledText("no", AnsiStyle.BAD);
             table.row(step.step(), mark, step.broker().map(name -> name + ": ").orElse("") + oneLine(step.text()));

@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.server.cli.output.Column;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.json.RecordJson;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Option;
 abstract class ListCommand<T> extends AdminCommand {
     private final String path;
     private final Class<T> itemType;
-    private final String[] columns;
+    private final Column[] columns;
 
     @Option(names = "--limit", paramLabel = "N", description = "show at most N entries (default: all)")
     private Optional<Integer> limit = Optional.empty();
@@ -19,9 +20,8 @@ abstract class ListCommand<T> extends AdminCommand {
      * Creates the command.
      *
      * @param path the path of the list in the HTTP API
-     * @param columns the column names, as for {@link Table}
      */
-    ListCommand(String path, Class<T> itemType, String... columns) {
+    ListCommand(String path, Class<T> itemType, Column... columns) {
         this.path = path;
         this.itemType = itemType;
         this.columns = columns;

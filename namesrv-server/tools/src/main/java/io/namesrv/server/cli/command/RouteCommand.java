@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.server.admin.api.ExplainEndpoint.Explanation;
 import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints.Route;
@@ -40,12 +43,12 @@ public final class RouteCommand extends AdminCommand {
         table.printTo(terminal());
         terminal().line("");
 
-        Table queues = new Table("BROKER", ">WRITE", ">READ", "PERM");
+        Table queues = new Table(left("BROKER"), right("WRITE"), right("READ"), left("PERM"));
         route.queues().forEach(queue -> queues.row(queue.broker(), queue.write(), queue.read(), perm(queue)));
         queues.printTo(terminal());
         terminal().line("");
 
-        Table brokers = new Table("CLUSTER?1", "BROKER", "ADDRESSES");
+        Table brokers = new Table(left("CLUSTER").optional(1), left("BROKER"), left("ADDRESSES"));
         for (TopicEndpoints.Group group : route.brokers()) {
             String addresses = group.addrs().entrySet().stream()
                     .map(address -> address.getKey() + "=" + address.getValue())

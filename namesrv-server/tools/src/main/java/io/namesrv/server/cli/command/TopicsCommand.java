@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.command;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.BrokerEndpoints;
@@ -51,7 +54,15 @@ public final class TopicsCommand extends ListCommand<Summary> {
     private Optional<Coverage> incomplete = Optional.empty();
 
     public TopicsCommand() {
-        super("/api/v1/topics", Summary.class, "TOPIC", "KIND?2", "PERM?1", ">WRITE?3", ">READ?4", ">BROKERS");
+        super(
+                "/api/v1/topics",
+                Summary.class,
+                left("TOPIC"),
+                left("KIND").optional(1),
+                left("PERM"),
+                right("WRITE"),
+                right("READ"),
+                right("BROKERS"));
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.namesrv.server.cli.output;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
+
 import io.namesrv.core.Plurals;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.Difference;
@@ -15,7 +18,13 @@ public final class ComparisonPrinter {
 
     /** Prints the servers, at most {@code limit} differences and notes, and the verdict. */
     public static void print(ComparisonResult comparison, int limit, Terminal terminal) {
-        Table servers = new Table("SERVER", ">CLUSTERS?3", ">BROKERS", ">TOPICS?1", ">MEDIAN MS?2", ">SLOWEST MS?4");
+        Table servers = new Table(
+                left("SERVER"),
+                right("CLUSTERS").optional(2),
+                right("BROKERS"),
+                right("TOPICS"),
+                right("MEDIAN MS").optional(1),
+                right("SLOWEST MS").optional(3));
         comparison.servers().forEach(server -> add(server, servers));
         ComparisonResult.Union all = comparison.union();
         servers.row("together", all.clusters(), all.brokers(), all.topics(), "", "");

@@ -22,27 +22,19 @@ public final class Table {
     /** The indexes of the optional columns, by rank. */
     private final Map<Integer, Integer> optional = new TreeMap<>();
 
-    /**
-     * Creates an empty table.
-     *
-     * @param columns the column names; a name that starts with {@code >} makes the column right-aligned. A suffix
-     *     such as {@code ?2} makes it optional, with this rank. The most useful optional column has the rank 1.
-     */
-    public Table(String... columns) {
-        for (String column : columns) {
-            boolean right = column.startsWith(">");
-            rightAligned.add(right);
-            String[] nameAndRank = column.substring(right ? 1 : 0).split("\\?", -1);
-            if (nameAndRank.length > 1) {
-                optional.put(Integer.parseInt(nameAndRank[1]), head.size());
+    public Table(Column... columns) {
+        for (Column column : columns) {
+            rightAligned.add(column.rightAligned());
+            if (column.isOptional()) {
+                optional.put(column.rank(), head.size());
             }
-            head.add(new StyledText(nameAndRank[0], AnsiStyle.HEADING));
+            head.add(new StyledText(column.name(), AnsiStyle.HEADING));
         }
     }
 
     /** Creates a table of names and values, without column names. */
     public static Table ofPairs() {
-        return new Table("", "");
+        return new Table(Column.left(""), Column.left(""));
     }
 
     /** Shows an optional column at any width. */

@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.output;
 
+import static io.namesrv.server.cli.output.Column.left;
+import static io.namesrv.server.cli.output.Column.right;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -74,7 +76,7 @@ final class TerminalTest {
 
     @Test
     void columns_are_aligned_and_numbers_right_aligned() {
-        new Table("NAME", ">COUNT", "LAST")
+        new Table(left("NAME"), right("COUNT"), left("LAST"))
                 .row("a", 7, "x")
                 .row("订单订单", 12345, "")
                 .row("", 1, "y")
@@ -134,7 +136,12 @@ final class TerminalTest {
     }
 
     private static Table wideTable() {
-        return new Table("NAME", "ID?3", "TLS?1", "ZONE?2", "DETAIL")
+        return new Table(
+                        left("NAME"),
+                        left("ID").optional(3),
+                        left("TLS").optional(1),
+                        left("ZONE").optional(2),
+                        left("DETAIL"))
                 .row("订单订单", 1, StyledText.NONE, "east", "is at 10.0.0.1:10911");
     }
 }

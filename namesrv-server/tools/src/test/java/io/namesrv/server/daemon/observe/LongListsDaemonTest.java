@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that long lists are shortened for people, and that no result depends on a shortened list. */
@@ -225,6 +226,23 @@ class LongListsDaemonTest extends ProblemsFixture {
                     .extracting(problem -> problem.get("object"))
                     .containsExactly("unknown");
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "brokers, NAME ID ADDRESS STATE SERVICE",
+        "config, KEY VALUE SOURCE",
+        "clients, REMOTE KIND ACCESS",
+        "clients --topic orders, ADDRESS LAST QUERY",
+        "clusters, CLUSTER BROKERS STATES",
+        "topics, TOPIC PERM WRITE READ BROKERS"
+    })
+    void table_keeps_its_answer_at_any_width(String command, String columns) throws Exception {
+        daemon.register(broker(1, "orders").addr("broker-a-0.broker-a.rocketmq-production.svc.cluster.local:10911"));
+        keepQuerying("orders");
+
+        assertThat(cli().terminal(20).run(command.split(" ")).out().replaceAll("\\s+", " "))
+                .startsWith(columns + " ");
     }
 
     @Test
