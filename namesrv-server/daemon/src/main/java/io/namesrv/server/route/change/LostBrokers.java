@@ -92,8 +92,11 @@ public final class LostBrokers {
         /** Whether another member has taken the ID. */
         boolean idTaken;
 
-        /** Whether an operator has dismissed the loss, or the master has returned as a slave after a shutdown. */
+        /** Whether an operator has dismissed the loss. */
         boolean dismissed;
+
+        /** Whether the master has returned as a slave after a shutdown, which is no accident. */
+        boolean demotedOnPurpose;
 
         /** Whether a new group has taken the address. */
         boolean replaced;
@@ -105,6 +108,10 @@ public final class LostBrokers {
 
         boolean isMissingMaster() {
             return broker.id() == MasterAddress.ID && !idTaken;
+        }
+
+        boolean isIntended() {
+            return dismissed || demotedOnPurpose;
         }
 
         boolean isDemotion() {
@@ -222,7 +229,7 @@ public final class LostBrokers {
             // After an election, a replaced member can have any ID. A new slave does not replace a missing master.
             Stream<Loss> others = ofGroup.stream().filter(loss -> loss.idTaken || loss.broker.id() != MasterAddress.ID);
             (withId.isEmpty() ? others : withId.stream())
-                    .min(Comparator.comparing(loss -> loss.dismissed))
+                    .min(Comparator.comparing(Loss::isIntended))
                     .ifPresent(losses.values()::remove);
         }
     }
@@ -239,8 +246,8 @@ public final class LostBrokers {
         if (previous != null && previous.isMissingMaster()) {
             Loss loss = new Loss(previous.broker.because(RemovalReason.DEMOTED, previous.broker.at()), event);
             loss.restored = previous.restored;
-            // The return of a master that has shut down is no accident.
-            loss.dismissed = previous.dismissed || previous.broker.reason() == RemovalReason.UNREGISTERED;
+            loss.dismissed = previous.dismissed;
+            loss.demotedOnPurpose = previous.demotedOnPurpose || previous.broker.reason() == RemovalReason.UNREGISTERED;
             return Optional.of(loss);
         }
         return RemovalReason.of(event.details()).map(reason -> {
@@ -275,7 +282,7 @@ public final class LostBrokers {
         }
         Loss previous = losses.remove(member);
         boolean wasDemoted = previous != null && previous.isDemotion();
-        LostBroker broker = previous != null && wasDemoted && !previous.dismissed
+        LostBroker broker = previous != null && wasDemoted && !previous.isIntended()
                 ? previous.broker.because(reason, event.at())
                 : describe(member, wasDemoted ? MasterAddress.ID : id, reason, event);
         Loss loss = new Loss(broker, event);
@@ -301,7 +308,7 @@ public final class LostBrokers {
     private Stream<Loss> recent() {
         Instant oldest = clock.instant().minus(RETENTION);
         return losses.values().stream()
-                .filter(loss -> !loss.dismissed && loss.broker.at().isAfter(oldest));
+                .filter(loss -> !loss.isIntended() && loss.broker.at().isAfter(oldest));
     }
 
     /**
