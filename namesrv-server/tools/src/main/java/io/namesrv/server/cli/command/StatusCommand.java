@@ -11,6 +11,7 @@ import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.doctor.OutageChecks;
+import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.status.StatusReport;
 import io.namesrv.server.observe.status.StatusReport.About;
@@ -19,9 +20,12 @@ import io.namesrv.server.observe.status.StatusReport.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The command {@code status}: shows the current problems and the state of the name server. */
 public final class StatusCommand extends AdminCommand {
+    private static final List<String> UNRESPONSIVE_CHECKS =
+            List.of(CheckName.BROKER_SILENT.label(), CheckName.BROKER_LATE.label());
 
     @Override
     int show(AdminClient client) throws CliException {
@@ -29,9 +33,17 @@ public final class StatusCommand extends AdminCommand {
         Health health = RecordJson.read(client.parse(client.get("/healthz").body()), Health.class);
         if (!json()) {
             Optional<ProblemList> problems = fetchProblems(client);
-            problems.ifPresent(new ProblemPrinter(terminal(), ProblemPrinter.BRIEF_LIMIT, client.host())::printUrgent);
-            createTable(status, fetch(client, "/api/v1/version", About.class), health, problems)
-                    .printTo(terminal());
+            ProblemPrinter printer = new ProblemPrinter(terminal(), ProblemPrinter.BRIEF_LIMIT, client.host());
+            Optional<OutageSummary> outage = problems.flatMap(ProblemList::outage);
+            if (outage.isPresent() && terminal().isBrief()) {
+                // The outage must not scroll out of a terminal with 24 lines.
+                printer.printOverview(outage.get(), problems.orElseThrow());
+                printCounts(status, health, problems.orElseThrow(), outage.get());
+            } else {
+                problems.ifPresent(printer::printUrgent);
+                createTable(status, fetch(client, "/api/v1/version", About.class), health, problems)
+                        .printTo(terminal());
+            }
             for (HealthEndpoints.Outcome check : health.checks()) {
                 if (!check.ok()) {
                     terminal().line(new StyledText("failed ", AnsiStyle.BAD), check.name() + ": " + check.detail());
@@ -51,6 +63,22 @@ public final class StatusCommand extends AdminCommand {
 
     private static StyledText summary(ProblemList problems) {
         return ProblemPrinter.counts(problems, "; see mqnamesrv doctor").orElse(new StyledText("none", AnsiStyle.GOOD));
+    }
+
+    private void printCounts(Status status, Health health, ProblemList problems, OutageSummary outage) {
+        long remaining = status.sizes().brokers() - countUnresponsive(problems);
+        String brokers = seemsIsolated(problems)
+                ? brokers(status, Optional.of(problems)).text()
+                : remaining + " of " + outage.brokers() + " left"
+                        + describeUnresponsive(problems)
+                                .map(text -> " (" + text + ")")
+                                .orElse("");
+        Table.ofPairs()
+                .add("brokers", new StyledText(brokers, AnsiStyle.WARNING))
+                .add("problems", summary(problems))
+                .add("health", health(health))
+                .printTo(terminal());
+        terminal().printOmitted("details");
     }
 
     private static Table createTable(Status status, About about, Health health, Optional<ProblemList> problems) {
@@ -93,18 +121,27 @@ public final class StatusCommand extends AdminCommand {
 
     /** Describes the registered brokers that do not respond; empty if all respond. */
     private static Optional<String> describeUnresponsive(ProblemList problems) {
-        List<String> checks = List.of(CheckName.BROKER_SILENT.label(), CheckName.BROKER_LATE.label());
-        List<ProblemList.Problem> listed = problems.items().stream()
-                .filter(problem -> checks.contains(problem.check()))
-                .toList();
-        if (listed.stream().anyMatch(problem -> problem.object().equals(OutageChecks.NETWORK))) {
+        if (seemsIsolated(problems)) {
             return Optional.of("most not responding");
         }
-        long count = listed.size()
-                + checks.stream()
+        long count = countUnresponsive(problems);
+        return count == 0 ? Optional.empty() : Optional.of(count + " not responding");
+    }
+
+    /** Returns whether one finding about the network replaces those of the brokers, so that their number is unknown. */
+    private static boolean seemsIsolated(ProblemList problems) {
+        return unresponsive(problems).anyMatch(problem -> problem.object().equals(OutageChecks.NETWORK));
+    }
+
+    private static long countUnresponsive(ProblemList problems) {
+        return unresponsive(problems).count()
+                + UNRESPONSIVE_CHECKS.stream()
                         .mapToLong(check -> problems.omitted().getOrDefault(check, 0L))
                         .sum();
-        return count == 0 ? Optional.empty() : Optional.of(count + " not responding");
+    }
+
+    private static Stream<ProblemList.Problem> unresponsive(ProblemList problems) {
+        return problems.items().stream().filter(problem -> UNRESPONSIVE_CHECKS.contains(problem.check()));
     }
 
     /** Omits the states while brokers do not respond, because a dead broker stays ALIVE until it expires. */

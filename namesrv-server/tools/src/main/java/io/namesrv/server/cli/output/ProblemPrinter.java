@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
@@ -15,9 +16,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints the list of problems for {@code status} and {@code doctor}. */
 public final class ProblemPrinter {
@@ -25,6 +28,14 @@ public final class ProblemPrinter {
     public static final int BRIEF_LIMIT = 3;
 
     private static final int NAMES_MAX = 10;
+
+    /** The checks whose finding about a master repeats the summary of its outage. */
+    private static final Set<String> FAILURE_CHECKS = Set.of(
+            CheckName.BROKER_LOST.label(),
+            CheckName.BROKER_LATE.label(),
+            CheckName.BROKER_SILENT.label(),
+            CheckName.BROKER_CUT_OFF.label(),
+            CheckName.GROUP_WITHOUT_MASTER.label());
 
     private final Terminal terminal;
     private final int limit;
@@ -70,19 +81,52 @@ public final class ProblemPrinter {
         print(list, problem -> true);
     }
 
+    private void print(ProblemList list, Predicate<Problem> filter) {
+        list.outage().ifPresent(outage -> printOutage(outage, list.at()));
+        byCheck(list, filter)
+                .forEach(
+                        (check, problems) -> printCheck(problems, list.omitted().getOrDefault(check, 0L), list.at()));
+    }
+
     /** Like {@link #print(ProblemList)}, but omits the risks while there are errors. */
     public void printUrgent(ProblemList list) {
         boolean urgent = !terminal.isFull() && list.counts().getOrDefault(Severity.ERROR.label(), 0L) > 0;
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 
-    private void print(ProblemList list, Predicate<Problem> filter) {
-        list.outage().ifPresent(outage -> printOutage(outage, list.at()));
-        list.items().stream()
+    /** Prints the summary of an outage, and one line for each check that adds something to it. Omits the risks. */
+    public void printOverview(OutageSummary outage, ProblemList list) {
+        printOutage(outage, list.at());
+        byCheck(list, problem -> !problem.severity().equals(Severity.RISK.label()) && !repeats(problem, outage))
+                .forEach((check, problems) -> printCheckLine(problems));
+    }
+
+    private static boolean repeats(Problem problem, OutageSummary outage) {
+        return FAILURE_CHECKS.contains(problem.check())
+                && outage.diagnosis().scope().equals(Optional.of("group"))
+                && outage.diagnosis().places().contains(problem.object().replaceFirst("/0$", ""));
+    }
+
+    private void printCheckLine(List<Problem> problems) {
+        Problem first = problems.get(0);
+        // A finding about several topics is named after their groups.
+        boolean ofTopics = first.check().equals(CheckName.TOPIC_UNAVAILABLE.label());
+        List<String> names = problems.stream()
+                .flatMap(problem -> ofTopics && !problem.affected().isEmpty()
+                        ? problem.affected().stream()
+                        : Stream.of(problem.object()))
+                .toList();
+        TruncatedNames shown =
+                new TruncatedNames(names.size(), names.stream().limit(limit).toList());
+        terminal.paragraph(
+                new StyledText(first.severity().toUpperCase(Locale.ROOT) + " ", styleOf(first.severity())),
+                first.check() + ": " + shown.examples());
+    }
+
+    private static Map<String, List<Problem>> byCheck(ProblemList list, Predicate<Problem> filter) {
+        return list.items().stream()
                 .filter(filter)
-                .collect(Collectors.groupingBy(Problem::check, LinkedHashMap::new, Collectors.toList()))
-                .forEach(
-                        (check, problems) -> printCheck(problems, list.omitted().getOrDefault(check, 0L), list.at()));
+                .collect(Collectors.groupingBy(Problem::check, LinkedHashMap::new, Collectors.toList()));
     }
 
     private void printOutage(OutageSummary outage, Instant now) {

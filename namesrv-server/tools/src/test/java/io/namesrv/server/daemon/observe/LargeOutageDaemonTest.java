@@ -184,6 +184,32 @@ class LargeOutageDaemonTest {
         assertThat(run("status")).contains("problems").doesNotContain("OUTAGE");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 39 of 40 left", "true, 39 of 40 left (1 not responding)"})
+    void status_of_a_dead_master_fits_a_small_terminal(boolean hangs, String brokers) throws Exception {
+        start(true);
+        fail("10.8.0.1:10911", hangs);
+        CliInvocation terminal =
+                new CliInvocation(daemon.home()).with("adminPort", port).terminal(80);
+
+        await().untilAsserted(() -> {
+            daemon.internals().peers().refresh();
+            String status = terminal.run("status").out();
+            assertThat(status)
+                    .startsWith("OUTAGE The master of broker-0 ")
+                    .containsOnlyOnce("Action:")
+                    .doesNotContain("broker_lost", "broker_late", "group_without_master");
+            assertThat(status.lines())
+                    .hasSizeLessThan(23)
+                    .allMatch(line -> line.length() <= 80)
+                    .contains("brokers   " + brokers)
+                    .anyMatch(line -> line.startsWith("ERROR topic_unavailable: topic-0-0, "));
+        });
+        assertThat(List.of(run("status"), terminal.run("status", "--full").out()))
+                .allSatisfy(
+                        status -> assertThat(status).contains(hangs ? "broker_late" : "broker_lost", "\nsnapshot "));
+    }
+
     @Test
     void silenced_topics_are_not_called_available() throws Exception {
         daemon.with("checksSilenced", "topic_unavailable").restart();

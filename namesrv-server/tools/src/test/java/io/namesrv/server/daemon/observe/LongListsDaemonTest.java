@@ -203,7 +203,8 @@ class LongListsDaemonTest extends ProblemsFixture {
         daemon.request(broker(1).unregister());
 
         await().untilAsserted(() -> assertThat(atTerminal(command))
-                .anyMatch(line -> line.contains("cannot send to own1"))
+                .anyMatch(line ->
+                        line.contains(command.equals("status") ? "topic_unavailable: own1" : "cannot send to own1"))
                 .allMatch(line -> line.length() <= 80 || line.startsWith("    mqadmin ")));
     }
 
