@@ -31,6 +31,7 @@ RUN echo rocketmq:x:3000: >>/etc/group \
         mkdir -p $dir && chown 3000:0 $dir && chmod 775 $dir || exit; \
     done
 ENV HOME=/home/rocketmq \
+    PATH=${PATH}:/home/rocketmq/rocketmq-${VERSION}/bin \
     ROCKETMQ_HOME=/home/rocketmq/rocketmq-${VERSION} \
     NAMESRV_DEFAULT_METRICS_PORT=9557 \
     NAMESRV_DEFAULT_METRICS_BIND_ADDRESS=0.0.0.0

@@ -33,7 +33,7 @@ public final class ConfigLoader {
     static final String HOME_VARIABLE = "ROCKETMQ_HOME";
 
     /** The system property in which the start scripts pass their own installation directory. */
-    private static final String INSTALLATION_PROPERTY = "io.namesrv.installation";
+    public static final String INSTALLATION_PROPERTY = "io.namesrv.installation";
 
     private static final String DEFAULT_FILE = "conf/namesrv.properties";
 

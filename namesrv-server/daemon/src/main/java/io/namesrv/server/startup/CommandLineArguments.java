@@ -1,6 +1,9 @@
 package io.namesrv.server.startup;
 
+import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.SpellingSuggestion;
+import io.namesrv.server.process.ShellQuoting;
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -43,7 +46,8 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
     private static final String USAGE = """
             usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]
                    mqnamesrv COMMAND [--help]
-            Without a command, mqnamesrv starts the name server. To stop it, run: mqshutdown namesrv
+            Without a command, mqnamesrv starts the name server. To stop it, run:
+              %s
             %s
             Options of the name server:
               -c, --configFile FILE    properties file with settings
@@ -86,7 +90,17 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
                     .forEach(
                             command -> commands.append("  %-15s%s\n".formatted(command.word(), command.description())));
         }
-        return USAGE.formatted(commands);
+        return USAGE.formatted(stopCommand(), commands);
+    }
+
+    /** Returns the command that stops the server. The PATH usually has no {@code mqshutdown}, or that of RocketMQ. */
+    static String stopCommand() {
+        String installation = System.getProperty(ConfigLoader.INSTALLATION_PROPERTY);
+        if (installation == null) {
+            return "mqshutdown namesrv";
+        }
+        String script = String.join(File.separator, installation, "bin", "mqshutdown");
+        return (File.separatorChar == '/' ? ShellQuoting.quote(script) : '"' + script + ".cmd\"") + " namesrv";
     }
 
     public static CommandLineArguments parse(String... args) throws UsageException {
@@ -163,7 +177,7 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
             return argument + " must be the first argument";
         }
         if (Set.of("stop", "shutdown", "restart").contains(argument)) {
-            return "unknown command " + argument + " (to stop the name server, run: mqshutdown namesrv)";
+            return "unknown command " + argument + " (to stop the name server, run: " + stopCommand() + ")";
         }
         if (argument.contains("=")) {
             return "unexpected argument " + argument + " (settings belong in the file for -c)";

@@ -144,8 +144,8 @@ public final class PortCheck implements AutoCloseable {
         int port = config.get(ConfigKeys.LISTEN_PORT);
         return processOnPort(config, port)
                 .filter(process -> isInUse(address, port))
-                .map(process -> "the name server is already running as process " + process.pid()
-                        + " (to stop it, run: mqshutdown namesrv)");
+                .map(process -> "the name server is already running as process " + process.pid() + " (to stop it, run: "
+                        + CommandLineArguments.stopCommand() + ")");
     }
 
     private static boolean isInUse(String address, int port) {

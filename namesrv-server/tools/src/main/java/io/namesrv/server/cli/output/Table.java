@@ -108,7 +108,7 @@ public final class Table {
     private void print(Terminal terminal, List<StyledText> row, List<Integer> columns, int[] widths) {
         int last = columns.get(columns.size() - 1);
         int indent = widthOf(columns.subList(0, columns.size() - 1), widths);
-        List<StyledText> wrapped = row.get(last).wrap(terminal.width() - indent);
+        List<StyledText> wrapped = terminal.wrap(row.get(last), indent);
         List<StyledText> line = new ArrayList<>();
         int padding = 0;
         for (int i : columns) {

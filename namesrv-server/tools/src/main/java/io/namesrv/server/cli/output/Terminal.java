@@ -1,5 +1,7 @@
 package io.namesrv.server.cli.output;
 
+import io.namesrv.server.process.ShellQuoting;
+import io.namesrv.server.startup.SubCommand;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -10,6 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +27,13 @@ public final class Terminal {
 
     /** The environment variable that {@code bin/mqnamesrv} sets if all three standard streams are terminals. */
     private static final String INTERACTIVE_VARIABLE = "NAMESRV_INTERACTIVE";
+
+    /** The environment variable in which {@code bin/mqnamesrv} passes its name or path, if standard output is a terminal. */
+    private static final String PROGRAM_VARIABLE = "NAMESRV_PROGRAM";
+
+    /** Matches the program of a suggested command. */
+    private static final Pattern PROGRAM = Pattern.compile("(?<![^\\s(])mqnamesrv(?= (--help|"
+            + Stream.of(SubCommand.values()).map(SubCommand::word).collect(Collectors.joining("|")) + ")\\b)");
 
     /**
      * The size of the output buffer. The buffer is large enough to write a whole screen at once, so that repeated
@@ -38,6 +50,7 @@ public final class Terminal {
     private final boolean interactive;
     private final boolean colours;
     private final int width;
+    private final String program;
     private boolean full;
 
     /**
@@ -50,6 +63,7 @@ public final class Terminal {
         this.in = in;
         this.out = out;
         this.err = err;
+        this.program = environment.getOrDefault(PROGRAM_VARIABLE, "");
         this.terminal = !environment.getOrDefault(TERMINAL_VARIABLE, "").isEmpty();
         this.interactive = !environment.getOrDefault(INTERACTIVE_VARIABLE, "").isEmpty();
         this.colours = terminal
@@ -117,7 +131,8 @@ public final class Terminal {
         StringBuilder line = new StringBuilder();
         for (Object part : parts) {
             StyledText text = StyledText.of(part);
-            line.append(colours ? text.style().apply(text.text()) : text.text());
+            String shown = withProgram(text.text());
+            line.append(colours ? text.style().apply(shown) : shown);
         }
         out.append(line).append('\n');
     }
@@ -125,9 +140,22 @@ public final class Terminal {
     /** Prints a label and a text. At a terminal, the text is wrapped between words, and stays right of the label. */
     public void paragraph(Object label, Object text) {
         int indent = StyledText.of(label).width();
-        List<StyledText> lines = StyledText.of(text).wrap(width() - indent);
+        List<StyledText> lines = wrap(StyledText.of(text), indent);
         line(label, lines.get(0));
         lines.stream().skip(1).forEach(part -> line(" ".repeat(indent), part));
+    }
+
+    /** Splits a text into the lines that fit right of an indentation. */
+    List<StyledText> wrap(StyledText text, int indent) {
+        String shown = withProgram(text.text());
+        return (shown.equals(text.text()) ? text : new StyledText(shown, text.style())).wrap(width() - indent);
+    }
+
+    /** Makes the suggested commands of a text work in the operator's shell, for example with {@code bin/mqnamesrv}. */
+    private String withProgram(String text) {
+        return program.isEmpty()
+                ? text
+                : PROGRAM.matcher(text).replaceAll(match -> Matcher.quoteReplacement(ShellQuoting.quote(program)));
     }
 
     /** Prints a line with a list of names, which {@link #line} would truncate as one text. */
@@ -148,7 +176,7 @@ public final class Terminal {
 
     /** Prints a trusted text without escaping or adding a line break. */
     public void printRaw(String text) {
-        out.append(text);
+        out.append(withProgram(text));
     }
 
     /** Prints a line to standard error, after flushing standard output. */
@@ -159,7 +187,7 @@ public final class Terminal {
     /** Prints a line to standard error without escaping or truncating it. The caller must escape untrusted text. */
     public void errorRaw(String text) {
         out.flush();
-        err.append(text).append('\n');
+        err.append(withProgram(text)).append('\n');
         err.flush();
     }
 
