@@ -51,7 +51,7 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
             %s
             Options of the name server:
               -c, --configFile FILE    properties file with settings
-              -n, --namesrvAddr ADDR   no effect; accepted because all RocketMQ tools have it
+              -n, --namesrvAddr ADDR   no effect; all RocketMQ tools accept it
               -p, --printConfigItem    print all settings with their sources and exit
               -h, --help, help         print this help and exit
               -V, --version, version   print the version and exit

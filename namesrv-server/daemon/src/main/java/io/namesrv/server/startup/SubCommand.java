@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 /** The commands of {@code mqnamesrv}, in the order of its usage text. The module {@code tools} implements them. */
 public enum SubCommand {
     STATUS(Task.INCIDENT, "show the current problems and the state of the name server"),
-    EXPLAIN(Task.INCIDENT, "show whether clients can use a topic, why not, and how to repair it"),
+    EXPLAIN(Task.INCIDENT, "show whether clients can use a topic, and how to repair it"),
     DOCTOR(Task.INCIDENT, "list the problems and risks, and how to fix them"),
     EVENTS(Task.INCIDENT, "list what changed, when, and who changed it"),
     HEALTH(Task.INCIDENT, "check the name server, for probes and scripts"),
 
-    CLUSTERS(Task.LOOKUP, "list clusters with the number of their groups, brokers and topics"),
+    CLUSTERS(Task.LOOKUP, "list clusters, and count their groups, brokers and topics"),
     BROKERS(Task.LOOKUP, "list brokers with their state, release and last heartbeat"),
     TOPICS(Task.LOOKUP, "list topics with their queues and permissions"),
     ROUTE(Task.LOOKUP, "show the route that clients get for a topic"),
@@ -20,17 +20,17 @@ public enum SubCommand {
     CONFIG(Task.LOOKUP, "list the current settings and where their values come from"),
 
     IMPACT(Task.MAINTENANCE, "show what clients lose if brokers stop"),
-    DRAIN(Task.MAINTENANCE, "remove or restore the write permission of a broker at all name servers"),
+    DRAIN(Task.MAINTENANCE, "remove or restore a broker's write permission at all servers"),
     COMPARE(Task.MAINTENANCE, "show differences between name servers, including Apache's"),
-    SYNC(Task.MAINTENANCE, "load the brokers, drains and key/value settings that only peers have"),
-    DISMISS(Task.MAINTENANCE, "stop reporting a lost broker at this name server; changes no route"),
+    SYNC(Task.MAINTENANCE, "load missing brokers, drains and key/value settings from peers"),
+    DISMISS(Task.MAINTENANCE, "stop reporting a lost broker at this server; changes no route"),
 
     CHECK_CONFIG(Task.INSTALLATION, "check settings, files and ports without starting"),
     SNAPSHOT(Task.INSTALLATION, "inspect the saved routes that a restart loads"),
     CLASS_ARCHIVE(Task.INSTALLATION, "create the class data archive, which shortens starts"),
-    COMPLETION(Task.INSTALLATION, "print the completion script for Bash: source <(mqnamesrv completion)"),
+    COMPLETION(Task.INSTALLATION, "print the tab completion script for Bash"),
 
-    DEMO(Task.TRIAL, "show an incident on a temporary name server with simulated brokers"),
+    DEMO(Task.TRIAL, "show an incident on a temporary server with simulated brokers"),
     BENCH(Task.TRIAL, "measure name servers under load; not for servers in production");
 
     /** A section of the usage text. */

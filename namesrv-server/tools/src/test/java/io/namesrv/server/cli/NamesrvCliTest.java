@@ -7,6 +7,7 @@ import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.cli.command.CliContext;
 import io.namesrv.server.cli.output.Terminal;
+import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.SubCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -166,6 +167,13 @@ final class NamesrvCliTest {
 
     @Test
     void help_of_a_command_ends_with_its_details() {
-        assertThat(CommandResult.run("drain", "--help").out()).contains("\n\nExit codes: ", "WRITE_PERM_WIPED");
+        assertThat(CommandResult.run("drain", "--help").out())
+                .contains("\n\nExit codes: ", "\n  mqnamesrv drain broker-a ");
+    }
+
+    @Test
+    void usage_fits_80_columns_and_the_help_of_drain_two_screens() {
+        assertThat(CommandLineArguments.usage().lines()).allMatch(line -> line.length() <= 80);
+        assertThat(run("drain", "--help").out().lines()).hasSizeLessThan(48);
     }
 }

@@ -274,8 +274,8 @@ final class ExplainVerdictsDaemonTest {
     }
 
     @Test
-    void help_names_the_exceptions_of_strict() {
+    void help_refers_to_the_cases_of_strict() {
         assertThat(run("explain", "--help").out().replaceAll("\\s+", " "))
-                .contains("read-only or write-only by its own permission or queue numbers");
+                .contains("if clients cannot use the route. For the cases, see commands.md");
     }
 }
