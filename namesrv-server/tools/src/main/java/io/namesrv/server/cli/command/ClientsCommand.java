@@ -9,7 +9,6 @@ import io.namesrv.server.admin.api.ConnectionEndpoints.Client;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.api.TopicEndpoints.ClientPage;
 import io.namesrv.server.cli.output.AnsiStyle;
-import io.namesrv.server.cli.output.CoveragePrinter;
 import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
@@ -126,7 +125,7 @@ public final class ClientsCommand extends ListCommand<Client> {
                     .error("not listed: " + Plurals.count(page.oneOff(), "short connection")
                             + " of mqadmin or short jobs");
         }
-        CoveragePrinter.print(page.coverage(), "the topic may have more clients", terminal());
+        printCoverage(client, page.coverage(), "the topic may have more clients");
         return ExitCode.SUCCESS;
     }
 

@@ -1,8 +1,11 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.server.cli.output.Column;
+import io.namesrv.server.cli.output.CoveragePrinter;
 import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.observe.doctor.source.KnownServers;
+import io.namesrv.server.observe.usage.ClusterUsage.Coverage;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import picocli.CommandLine.Option;
@@ -58,6 +61,20 @@ abstract class ListCommand<T> extends AdminCommand {
     int show(AdminClient client) throws CliException {
         print(client);
         return ExitCode.SUCCESS;
+    }
+
+    /** Prints which name servers a list covers. {@code consequence} is printed if the list is incomplete. */
+    final void printCoverage(AdminClient client, Coverage coverage, String consequence) throws CliException {
+        CoveragePrinter.print(
+                coverage, coverage.servers().size() > 1 || namesAllServers(client), consequence, terminal());
+    }
+
+    /** Returns false for an earlier release that lacks the endpoint. */
+    private static boolean namesAllServers(AdminClient client) throws CliException {
+        AdminClient.Response response = client.get("/api/v1/servers");
+        return response.isSuccessful()
+                && RecordJson.read(client.parse(response.body()), KnownServers.Report.class)
+                        .complete();
     }
 
     /** Prints the list, and returns its last page as parsed JSON. */

@@ -99,7 +99,7 @@ public final class TopicsCommand extends ListCommand<Summary> {
                             "not listed, because mqadmin, a short job or a program that lists all topics has asked for them: "
                                     + String.join(", ", basis.oneOffTopics()));
         }
-        CoveragePrinter.print(incomplete.orElse(basis.coverage()), "listed topics may be in use", terminal());
+        printCoverage(client, incomplete.orElse(basis.coverage()), "listed topics may be in use");
         CoveragePrinter.printPeriod(basis.coverage(), cliContext.clock().instant(), terminal());
         return incomplete.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILURE;
     }

@@ -9,8 +9,13 @@ import java.time.Instant;
 public final class CoveragePrinter {
     private CoveragePrinter() {}
 
-    /** Prints one line per server. {@code consequence} is printed if the result is incomplete. */
-    public static void print(Coverage coverage, String consequence, Terminal terminal) {
+    /**
+     * Prints one line per server.
+     *
+     * @param knowsAllServers whether the settings of the queried server name the name servers
+     * @param consequence is printed if the result is incomplete
+     */
+    public static void print(Coverage coverage, boolean knowsAllServers, String consequence, Terminal terminal) {
         for (Server server : coverage.servers()) {
             String state = server.since()
                     .map(since -> " is covered since " + RecordJson.format(since))
@@ -21,7 +26,7 @@ public final class CoveragePrinter {
                             .map(reason -> (server.covered() ? ", but " : ": ") + reason)
                             .orElse(""));
         }
-        if (coverage.servers().size() == 1) {
+        if (!knowsAllServers) {
             terminal.error("clients of other name servers are not included (set comparePeers)");
         }
         if (!coverage.complete()) {

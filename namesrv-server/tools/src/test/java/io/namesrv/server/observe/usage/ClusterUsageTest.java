@@ -25,6 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterUsageTest {
     private final AtomicLong millis = new AtomicLong();
@@ -237,6 +239,19 @@ class ClusterUsageTest {
             assertThat(result.exitCode()).isOne();
             assertThat(result.err()).startsWith("only normal topics can be listed as unused");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"topics --unused", "clients --topic orders"})
+    void single_server_is_advised_to_set_peers_unless_it_names_itself(String command) throws Exception {
+        start();
+        assertThat(run(command).err()).contains("(set comparePeers)");
+
+        int port = FreePorts.forServer();
+        daemon.with("listenPort", port);
+        start("127.0.0.1:" + port);
+
+        assertThat(run(command).err()).contains(" is covered since ").doesNotContain("comparePeers");
     }
 
     @Test
