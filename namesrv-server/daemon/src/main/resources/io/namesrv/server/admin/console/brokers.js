@@ -23,7 +23,7 @@ const removedTime = removal => time(removal.lastSeen ?? removal.at);
 const brokerTable = brokers =>
   table(t`Brokers`, brokers, broker => broker.key, [
     [t`Broker`, broker => [brokerLink(broker.name), `/${broker.id} `, broker.role]],
-    [t`Cluster`, broker => [nameText(broker.cluster), broker.zone && [' ', h.small(broker.zone)]]],
+    [t`Cluster`, broker => [nameText(broker.cluster), broker.zone && [' ', h.small(broker.zone)]], 'whole-name'],
     [t`Address`, broker => copyable(broker.addr, t`address`)],
     [t`Release`, broker => broker.release],
     [t`State`, stateCell],
