@@ -1,6 +1,5 @@
 package io.namesrv.system.browser;
 
-import io.namesrv.server.support.DaemonConnection;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -140,20 +140,22 @@ class OverviewBrowserTest {
         assertThat(browser.title()).startsWith("Problems unknown");
     }
 
-@Test
-void row_of_a_lost_master_does_not_break_the_name_of_its_cluster() throws Exception {
-try (DaemonConnection connection = daemon.connect()) { TestDaemon.register(connection, master().cluster("DefaultCluster")); }
-browser.size(1024, 768);
+    @Test
+    void row_of_a_lost_master_does_not_break_the_name_of_its_cluster() throws Exception {
+        try (DaemonConnection connection = daemon.connect()) {
+            TestDaemon.register(connection, master().cluster("DefaultCluster"));
+        }
+        browser.size(1024, 768);
 
-browser.open("#/brokers");
+        browser.open("#/brokers");
 
-browser.awaitText("DefaultCluster", "connection");
-assertThat(browser.script("""
+        browser.awaitText("DefaultCluster", "connection");
+        assertThat(browser.script("""
                 const text = document.createRange();
                 text.selectNodeContents(document.querySelector('[data-label=Cluster] .name'));
                 return text.getClientRects().length;
                 """)).as("lines").isEqualTo(1L);
-}
+    }
 
     @Test
     void denied_host_is_one_notable_event() throws Exception {

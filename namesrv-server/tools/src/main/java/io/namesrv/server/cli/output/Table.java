@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  */
 public final class Table {
     private static final String GAP = "  ";
+    private static final int WRAPPED_WIDTH_MIN = 10;
 
     private final List<StyledText> head = new ArrayList<>();
     private final List<Boolean> rightAligned = new ArrayList<>();
@@ -66,6 +67,13 @@ public final class Table {
         measure(head, widths);
         rows.forEach(row -> measure(row, widths));
         List<Integer> columns = selectColumns(widths, terminal.width());
+        List<Integer> leading = columns.subList(0, columns.size() - 1);
+        if (!rows.isEmpty()
+                && widthOf(leading, widths) + WRAPPED_WIDTH_MIN > terminal.width()
+                && widthOf(columns, widths) - GAP.length() > terminal.width()) {
+            // A few long cells, such as paths, must not make all rows too wide.
+            leading.forEach(column -> widths[column] = usualWidth(column));
+        }
         if (head.get(0).width() > 0) {
             print(terminal, head, columns, widths);
         }
@@ -92,6 +100,13 @@ public final class Table {
         return columns.stream().sorted().toList();
     }
 
+    /** Returns the width that the name of a column and four of five cells need. */
+    private int usualWidth(int column) {
+        int[] sorted =
+                rows.stream().mapToInt(row -> row.get(column).width()).sorted().toArray();
+        return Math.max(head.get(column).width(), sorted[sorted.length * 4 / 5]);
+    }
+
     /** Returns the width of some columns, with a gap after each. */
     private static int widthOf(List<Integer> columns, int[] widths) {
         return columns.stream()
@@ -113,7 +128,7 @@ public final class Table {
         int padding = 0;
         for (int i : columns) {
             StyledText styledText = i == last ? wrapped.get(0) : row.get(i);
-            int fill = widths[i] - styledText.width();
+            int fill = Math.max(0, widths[i] - styledText.width());
             padding += rightAligned.get(i) ? fill : 0;
             if (!styledText.text().isEmpty()) {
                 line.add(StyledText.of(" ".repeat(padding)));

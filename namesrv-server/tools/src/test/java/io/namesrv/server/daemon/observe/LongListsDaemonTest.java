@@ -180,16 +180,7 @@ class LongListsDaemonTest extends ProblemsFixture {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "brokers",
-                "clients",
-                "clients --sort pending",
-                "clusters",
-                "topics",
-                "route orders",
-                "config port",
-                "status"
-            })
+            strings = {"brokers", "clients", "clients --sort pending", "clusters", "topics", "route orders", "status"})
     void table_fits_80_columns(String command) throws Exception {
         daemon.register(broker(1, "orders").cluster("c".repeat(60)));
 
@@ -244,6 +235,14 @@ class LongListsDaemonTest extends ProblemsFixture {
 
         assertThat(cli().terminal(20).run(command.split(" ")).out().replaceAll("\\s+", " "))
                 .startsWith(columns + " ");
+    }
+
+    @Test
+    void long_values_do_not_widen_the_rows_of_other_settings() {
+        assertThat(atTerminal("config"))
+                .filteredOn(line -> line.matches("\\w+ +(true|false) +default"))
+                .isNotEmpty()
+                .allMatch(line -> line.length() <= 80);
     }
 
     @Test
