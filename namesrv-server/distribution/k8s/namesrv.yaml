@@ -83,7 +83,7 @@ spec:
           # Build it with share/docker/Dockerfile.
           image: namesrv:1.5.0
           env:
-            # The volume keeps the key/value configuration and settings that were changed at runtime.
+            # The volume keeps routes, events, the key/value configuration and settings that were changed at runtime.
             - name: JAVA_OPT
               value: -Duser.home=/data
             # A new pod loads the routes of another one, and is not ready while only other pods have brokers.

@@ -51,7 +51,7 @@ peers:
   secretName: ""
 
 persistence:
-  # Stores routes, key/value settings and settings changed at run time in a volume. If false, they are lost with the pod.
+  # Stores routes, events, key/value settings and settings changed at run time in a volume. If false, they are lost with the pod.
   # If peers.enabled is false too, set settings.needWaitForService=true. Otherwise, a rolling update can replace all pods
   # before the brokers have registered.
   enabled: true

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.support.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,17 @@ class LogbackFileTest {
         assertThat(load(file)).isPresent();
 
         assertThat(LogDirectory.directory(context)).contains(home.resolve("logs"));
+    }
+
+    /** An error would also make the server reject each later change of the file. */
+    @Test
+    void file_for_standard_output_is_valid_without_a_writable_home() throws IOException {
+        String shipped = Files.readString(Checkout.root().resolve("conf/logback-stdout.xml"));
+        Path noDirectory = Files.createFile(home.resolve("file"));
+        Path file =
+                Files.writeString(home.resolve("stdout.xml"), shipped.replace("${user.home}", noDirectory.toString()));
+
+        assertThat(load(file)).isEmpty();
     }
 
     @Test

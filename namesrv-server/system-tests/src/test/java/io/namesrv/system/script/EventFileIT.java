@@ -1,6 +1,7 @@
 package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
@@ -15,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the file that records events across restarts. */
 final class EventFileIT {
@@ -61,5 +64,23 @@ final class EventFileIT {
                 .filteredOn(event -> event.getLongValue("seq") > lastSequence)
                 .extracting(event -> event.getString("kind"))
                 .contains("daemon_started");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stdout, INFO, true", "json, INFO, true", "stdout, WARN, false"})
+    void server_that_logs_to_standard_output_stores_events_with_its_data(String format, String level, boolean printed)
+            throws Exception {
+        Scripts scripts = new Scripts(home).with("NAMESRV_LOG_FORMAT", format).with("NAMESRV_CONF_LOG_LEVEL", level);
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            await().until(() -> daemon.out().contains("boot success"));
+            daemon.terminate();
+            daemon.awaitExit();
+
+            assertThat(daemon.out().contains("daemon_started")).as(daemon.out()).isEqualTo(printed);
+            assertThat(daemon.err()).isEmpty();
+        }
+        assertThat(home.resolve(".rocketmq_data/namesrv/namesrv_events.log"))
+                .content()
+                .contains("daemon_started", "daemon_stopping");
     }
 }
