@@ -23,9 +23,12 @@ import io.namesrv.server.event.EventType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -118,7 +121,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 if (edit instanceof QueueEdit queue) {
                     recordQueueEdit(queue);
                 } else if (edit instanceof GroupQueuesRemoval removal) {
-                    recordRows(EventType.TOPIC_DELETED, removal.rows(TOPICS_MAX), removal.rowCount());
+                    recordRows(EventType.TOPIC_DELETED, rowsToName(removal), removal.rowCount());
                 } else if (edit instanceof QueuesAddition addition) {
                     recordRows(EventType.TOPIC_CREATED, addition.rows(TOPICS_MAX), addition.rowCount());
                 } else if (edit instanceof MappingEdit mapping) {
@@ -188,6 +191,29 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                                     .isPresent());
         }
 
+        /**
+         * Returns some rows of a removal, first those of topics that have lost their last route. After a restart, only
+         * their events show that these topics are unavailable.
+         */
+        private List<QueueEdit> rowsToName(GroupQueuesRemoval removal) {
+            Set<QueueEdit> rows = new LinkedHashSet<>();
+            for (int i = 0; i < removal.topics().size() && rows.size() < namedTopicsMax; i++) {
+                String topic = removal.topics().get(i);
+                for (TopicQueueEntry entry : removal.queues().get(i)) {
+                    if (routes.topic(topic).isEmpty() && isApplicationTopic(topic, entry.brokerName())) {
+                        rows.add(new QueueEdit(topic, Optional.of(entry), Optional.empty()));
+                    }
+                }
+            }
+            rows.addAll(removal.rows(TOPICS_MAX));
+            return List.copyOf(rows);
+        }
+
+        private boolean isApplicationTopic(String topic, String broker) {
+            return TopicKind.of(topic, name -> name.equals(broker) || name.equals(clusters.of(broker)))
+                    == TopicKind.NORMAL;
+        }
+
         /** Records an event for each named row of an edit, and counts its other rows as omitted. */
         private void recordRows(EventType type, List<QueueEdit> named, int rowCount) {
             named.forEach(this::recordQueueEdit);
@@ -202,8 +228,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             String broker = entry.brokerName();
             if (namedTopicsMax < TOPICS_MAX
                     && (before == null || edit.after().isEmpty())
-                    && TopicKind.of(edit.topic(), name -> name.equals(broker) || name.equals(clusters.of(broker)))
-                            != TopicKind.NORMAL) {
+                    && !isApplicationTopic(edit.topic(), broker)) {
                 // The topics that each broker has for itself would bury the event of the broker.
                 omittedTopics.merge(
                         before == null ? EventType.TOPIC_CREATED : EventType.TOPIC_DELETED, 1, Integer::sum);

@@ -23,6 +23,7 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -293,6 +294,23 @@ class EventsDaemonTest {
         assertThat(deleted).hasSize(21);
         assertThat(deleted.get(19).getString("text"))
                 .isEqualTo("removed with its broker, which was evicted, had 4 write and 4 read queues, permission 6");
+        assertThat(deleted.get(20).getString("text")).isEqualTo("480 more topics in the same transaction");
+    }
+
+    @Test
+    void topic_that_loses_its_last_route_is_named_first() throws Exception {
+        TestBroker.Topic[] topics = IntStream.range(0, 500)
+                .mapToObj(i -> new TestBroker.Topic("many-" + i))
+                .toArray(TestBroker.Topic[]::new);
+        daemon.register(master().topics(topics), TestBroker.numbered(2).topics(Arrays.copyOf(topics, 499)));
+
+        daemon.request(master().unregister());
+
+        List<JSONObject> deleted = events("&kind=topic_deleted");
+        assertThat(deleted)
+                .extracting(event -> event.getString("topic"))
+                .startsWith("many-499")
+                .doesNotHaveDuplicates();
         assertThat(deleted.get(20).getString("text")).isEqualTo("480 more topics in the same transaction");
     }
 
