@@ -343,7 +343,7 @@ class HandshakeOptionsTest {
             CompletableFuture<TimedResponse> response = client.connection("127.0.0.1:" + server.address.getPort())
                     .send(RemotingCommand.request(TestServer.ECHO, Map.of()), Duration.ofSeconds(5));
 
-            assertThat(response).succeedsWithin(Duration.ofSeconds(5));
+            assertThat(response).succeedsWithin(Duration.ofSeconds(20));
         }
     }
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.netty.HostPort;
@@ -44,9 +45,31 @@ class WriteStopDaemonTest {
 
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()
+            .with(new ClockWithoutPauses())
             .with("adminPort", adminPort)
             .with("checksSilenced", "topic_on_one_broker")
             .with("silentBrokerWriteStop", true);
+
+    /**
+     * Real time, without the pauses of the machine. The server restarts the timeout of its probes after each pause, so
+     * frequent pauses would prevent every write stop.
+     */
+    private static final class ClockWithoutPauses implements MonotonicClock {
+        /** A running server reads its clock more often than this. */
+        private static final long STEP_MAX_MILLIS = 250;
+
+        private final MonotonicClock system = MonotonicClock.system();
+        private long lastRead = system.millis();
+        private long millis;
+
+        @Override
+        public synchronized long millis() {
+            long now = system.millis();
+            millis += Math.min(now - lastRead, STEP_MAX_MILLIS);
+            lastRead = now;
+            return millis;
+        }
+    }
 
     private TestBroker firstBroker() {
         return numbered(1)
