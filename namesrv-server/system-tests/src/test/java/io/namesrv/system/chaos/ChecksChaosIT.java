@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.Http;
@@ -70,6 +71,7 @@ final class ChecksChaosIT {
             registerAll(brokers, brokersPerTopic);
             int port = daemon.awaitStarted();
             assertThat(http.json("/api/v1/status").getIntValue("topics")).isEqualTo(TOPICS);
+            assertCommandsGetTheirResponses(brokers);
             List<Long> idle = new ArrayList<>();
             List<Long> busy = new ArrayList<>();
             List<Long> impactMillis = new ArrayList<>();
@@ -107,6 +109,22 @@ final class ChecksChaosIT {
             assertThat(stalledMillis).isLessThan(analysisMillis / 3);
         } finally {
             thread.shutdownNow();
+        }
+    }
+
+    /** Runs each command after a change of the tables. A command ends with an error if its timeout passes. */
+    private void assertCommandsGetTheirResponses(DaemonConnection brokers) throws IOException {
+        int topic = TOPICS;
+        for (String command : List.of("impact --zone z1", "doctor", "status", "explain t1000")) {
+            sendHeartbeats(brokers);
+            deleteTopic(brokers, --topic);
+
+            CliInvocation.Result result =
+                    new CliInvocation(home).run((command + " --admin 127.0.0.1:" + adminPort).split(" "));
+
+            assertThat(result.err()).as(command).isEmpty();
+            assertThat(result.exitCode()).as(command).isIn(0, 1);
+            assertThat(result.out()).as(command).isNotEmpty();
         }
     }
 
