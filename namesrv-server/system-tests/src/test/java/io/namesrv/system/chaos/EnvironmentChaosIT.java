@@ -26,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the server keeps its routes while a volume or DNS hangs or fails. Needs {@code bindfs}. */
-@Tag("chaos")
 final class EnvironmentChaosIT {
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(20);
 
@@ -63,6 +62,7 @@ final class EnvironmentChaosIT {
     }
 
     @Test
+    @Tag("chaos")
     void routes_are_served_while_the_log_directory_hangs() throws Exception {
         scripts.with("NAMESRV_LOG_DIR", volume.toString());
 
@@ -79,6 +79,7 @@ final class EnvironmentChaosIT {
     /** The JVM reads its hosts file for each lookup, so lookups hang and fail with the volume. */
     @ParameterizedTest
     @ValueSource(strings = {"STOP", "KILL"})
+    @Tag("chaos")
     void routes_are_served_while_dns_hangs_or_fails(String signal) throws Exception {
         Files.writeString(disk.resolve("hosts"), "127.0.0.1 peer.test\n");
         scripts.with("NAMESRV_CONF_COMPARE_PEERS", "peer.test:" + peer.port())
@@ -88,6 +89,7 @@ final class EnvironmentChaosIT {
     }
 
     @Test
+    @Tag("chaos")
     void file_is_replaced_on_a_volume_that_denies_chmod() throws Exception {
         Path file = Files.writeString(disk.resolve("kvConfig.json"), "{\"configTable\":{}}");
         scripts.with(
@@ -111,7 +113,9 @@ final class EnvironmentChaosIT {
 
     /** A write to a mapped file blocks while its file system is frozen. Only root could freeze one. */
     @Test
-    void server_maps_no_file_for_writing() throws Exception {
+    @Tag("chaos")
+    void server_maps_no_file_for_writing_without_shared_performance_data() throws Exception {
+        scripts.with("JAVA_OPT_EXT", "-XX:+PerfDisableSharedMem");
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             daemon.awaitStarted();
 
