@@ -355,10 +355,11 @@ tests:
       - eval_time: 7m
         alertname: NamesrvMasterMissing
         exp_alerts:
-          - exp_labels: {instance: a, check: group_without_master, severity: critical}
-            exp_annotations: &both_groups {summary: "One (1 of 2 findings)", description: "One. Two.   Run mqnamesrv status on this server for all names and commands."}
+          - exp_labels: {instance: a, check: group_without_master, severity: critical, object: b1}
+            exp_annotations: {summary: b1 has no master, description: "One.   Run mqnamesrv status on this server for all names and commands."}
           - exp_labels: {instance: a, check: group_without_master, severity: critical, object: b2}
-            exp_annotations: *both_groups
+            exp_annotations: {summary: b2 has no master, description: "Two.   Run mqnamesrv status on this server for all names and commands."}
+
   - name: the alert outlasts a restart of the server
     interval: 1m
     input_series:
@@ -1009,3 +1010,86 @@ tests:
       - eval_time: 1m
         expr: count without (alertname, alertstate, severity, job) (ALERTS{alertname="NamesrvOutage"})
         exp_samples: [{labels: '{service="one",tier="gold"}', value: 1}, {labels: '{service="two",env="prod"}', value: 1}]
+
+  # Restarts
+
+  - name: pages outlast a restart, and end with the repair
+    interval: 1m
+    input_series:
+      - {series: 'rocketmq_namesrv_up{instance="other"}', values: 1+0x18}
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="topic_unavailable"}
+        values: 1+0x6 stale 0 1 1 0
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="order_conf_broken"}
+        values: 1+0x6 stale 0 1 1 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",pod="ns-0",check="group_without_master",object="b1"}
+        values: 0+0x6 stale _ 0 0 stale
+      - series: rocketmq_namesrv_broker_count{instance="a",pod="ns-0"}
+        values: 0+0x6 stale 0 0 0 1
+      - series: rocketmq_namesrv_start_time_seconds{instance="a",pod="ns-0"}
+        values: 0+0x6 stale 470+0x3
+    promql_expr_test:
+      - eval_time: 10m
+        expr: count(count_over_time(ALERTS{alertstate="firing"}[270s]) == 5)
+        exp_samples: [{value: 4}]
+      - {eval_time: 11m, expr: ALERTS, exp_samples: []}
+
+  - name: pages of a replaced pod last until those of its new address fire
+    interval: 1m
+    input_series:
+      - {series: 'rocketmq_namesrv_up{instance="other"}', values: 1+0x18}
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="topic_unavailable"}
+        values: 1+0x6 stale
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="order_conf_broken"}
+        values: 1+0x6 stale
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",pod="ns-0",check="group_without_master",object="b1"}
+        values: 0+0x6 stale
+      - series: rocketmq_namesrv_broker_count{instance="a",pod="ns-0"}
+        values: 0+0x6 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a",pod="ns-0"}
+        values: 0+0x6 stale
+      - series: rocketmq_namesrv_check_findings{instance="b",pod="ns-0",check="topic_unavailable"}
+        values: _x8 0 1+0x9
+      - series: rocketmq_namesrv_check_findings{instance="b",pod="ns-0",check="order_conf_broken"}
+        values: _x8 0 1+0x9
+      - series: rocketmq_namesrv_problem_since_seconds{instance="b",pod="ns-0",check="group_without_master",object="b1"}
+        values: _x9 0+0x9
+      - series: rocketmq_namesrv_broker_count{instance="b",pod="ns-0"}
+        values: _x8 0+0x10
+      - series: rocketmq_namesrv_start_time_seconds{instance="b",pod="ns-0"}
+        values: _x8 470+0x10
+    promql_expr_test:
+      - eval_time: 17m
+        expr: count(count_over_time(count by (alertname) (ALERTS{alertstate="firing"})[690s:1m]) == 12)
+        exp_samples: [{value: 4}]
+      - {eval_time: 17m, expr: 'ALERTS{instance="a"}', exp_samples: []}
+
+  - name: a restart after a short problem does not page
+    interval: 1m
+    input_series:
+      - {series: 'rocketmq_namesrv_up{instance="other"}', values: 1+0x18}
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="topic_unavailable"}
+        values: 0 1 stale
+      - series: rocketmq_namesrv_check_findings{instance="a",pod="ns-0",check="order_conf_broken"}
+        values: 0 1 stale
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",pod="ns-0",check="group_without_master",object="b1"}
+        values: _ 60 stale
+      - series: rocketmq_namesrv_broker_count{instance="a",pod="ns-0"}
+        values: 1 0 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a",pod="ns-0"}
+        values: 0 0 stale
+    promql_expr_test:
+      - {eval_time: 10m, expr: 'count_over_time(ALERTS{alertstate="firing"}[10m])', exp_samples: []}
+
+  - name: an outage outlasts a restart of all servers
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_outage_brokers{instance="a",state="down"}
+        values: 1 1 stale _ _ 1 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a"}
+        values: 0 0 stale _ 230+0x3
+    promql_expr_test:
+      - eval_time: 6m
+        expr: sum(count_over_time(ALERTS{alertname="NamesrvOutage"}[1h]))
+        exp_samples: [{value: 7}]
+    alert_rule_test:
+      - {eval_time: 7m, alertname: NamesrvOutage, exp_alerts: []}

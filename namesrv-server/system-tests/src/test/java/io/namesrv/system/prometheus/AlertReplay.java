@@ -63,9 +63,8 @@ final class AlertReplay {
 
     /** Asserts the expected titles, that each outage starts only once, and that no other alert pages. */
     void verify(RecordedCluster cluster, Path directory) throws Exception {
-        List<JSONObject> rules = AlertRules.readAll().stream()
-                .filter(rule -> rule.containsKey("record")
-                        || rule.getJSONObject("labels").containsValue("critical"))
+        List<JSONObject> rules = AlertRules.read().stream()
+                .filter(rule -> rule.getJSONObject("labels").containsValue("critical"))
                 .toList();
         for (JSONObject rule : rules) {
             JSONPath.remove(rule, "$.annotations.description"); // it contains random ports
@@ -129,6 +128,8 @@ final class AlertReplay {
                                             "critical",
                                             "check",
                                             "group_without_master",
+                                            "object",
+                                            title.substring(0, title.indexOf(' ')),
                                             "instance",
                                             "ns" + server),
                             "exp_annotations", Map.of("summary", title)))

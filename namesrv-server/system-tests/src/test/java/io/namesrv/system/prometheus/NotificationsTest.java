@@ -193,7 +193,7 @@ final class NotificationsTest {
         expectAfter(90, GROUP_A + LOST);
         cluster.fail(Fault.SHUTDOWN, "b0");
         expectMasterMissingAfter(295, AlertReplay.ENDED);
-        expectMasterMissingAfter(10, "b has no master (1 of 2 findings)");
+        expectMasterMissingAfter(10, "b has no master");
         alerts.verify(cluster, directory);
     }
 

@@ -52,6 +52,7 @@ final class RecordedCluster implements AutoCloseable {
     private final FakeMonotonicClock clock = new FakeMonotonicClock(0);
     private final List<TestDaemon> servers = new ArrayList<>();
     private final List<Integer> running = new ArrayList<>();
+    private final Map<Integer, Integer> startTimes = new HashMap<>();
     private final Map<String, TestBroker> brokers = new TreeMap<>();
     private final Map<Link, DaemonConnection> connections = new HashMap<>();
     private final Set<Link> failed = new HashSet<>();
@@ -87,6 +88,7 @@ final class RecordedCluster implements AutoCloseable {
 
     private void attach(int server) {
         running.add(server);
+        startTimes.put(server, now());
         clock.setTickTask(
                 () -> running.forEach(index -> servers.get(index).internals().tick()));
         servers.get(server).internals().stopPeerJobs();
@@ -169,6 +171,7 @@ final class RecordedCluster implements AutoCloseable {
             samples.put("up" + target + "}", running.contains(server) ? "1" : "0");
             String page = running.contains(server)
                     ? servers.get(server).internals().scrape(RECORDED_METRICS.asMatchPredicate())
+                            + "rocketmq_namesrv_start_time_seconds " + startTimes.get(server)
                     : "";
             page.lines().filter(line -> !line.startsWith("#")).forEach(line -> {
                 String series = line.substring(0, line.lastIndexOf(' '));

@@ -16,16 +16,16 @@ public final class AlertRules {
 
     private AlertRules() {}
 
-    /** Returns the alerting rules. */
+    /** Returns the rules of all groups. */
     public static List<JSONObject> read() throws IOException {
-        return readAll().stream().filter(rule -> rule.containsKey("alert")).toList();
+        return groups().stream().flatMap(List::stream).toList();
     }
 
-    /** Returns the recording and the alerting rules. */
-    public static List<JSONObject> readAll() throws IOException {
+    /** Returns the rules of each group. */
+    static List<List<JSONObject>> groups() throws IOException {
         Object file = new Load(LoadSettings.builder().build()).loadFromString(Files.readString(FILE));
         return JSONObject.from(file).getJSONArray("groups").toList(JSONObject.class).stream()
-                .flatMap(group -> group.getJSONArray("rules").toList(JSONObject.class).stream())
+                .map(group -> group.getJSONArray("rules").toList(JSONObject.class))
                 .toList();
     }
 
@@ -34,10 +34,10 @@ public final class AlertRules {
         return read().stream().map(rule -> rule.getString("alert")).toList();
     }
 
-    /** Returns the names of all metrics in the rules, without the recorded ones. */
+    /** Returns the names of all metrics in the rules. */
     public static Set<String> seriesNames() throws IOException {
-        return Expressions.seriesNames(readAll().stream()
-                .map(rule -> rule.getString("expr").replaceAll("\\w+:\\w+:\\w+", ""))
+        return Expressions.seriesNames(read().stream()
+                .map(rule -> rule.getString("expr").replaceAll("#.*", ""))
                 .toList());
     }
 }

@@ -29,7 +29,7 @@ class AlertRulesTest {
             assertThat(rule.getJSONObject("labels")).containsOnlyKeys("severity");
             assertThat(rule.getJSONObject("labels").getString("severity")).isIn("warning", "critical");
             assertThat(rule.getJSONObject("annotations")).containsOnlyKeys("summary", "description");
-            assertThat(rule.getJSONObject("annotations").toString()).contains(".instance");
+            assertThat(rule.getJSONObject("annotations").toString()).contains("instance");
         });
     }
 
@@ -46,5 +46,14 @@ class AlertRulesTest {
                         "peer_drains_differ",
                         "peer_keys_differ",
                         "group_drained");
+    }
+
+    /** Some engines skip recording rules or reject newer fields. Mimir and Azure limit the size of a group. */
+    @Test
+    void groups_have_at_most_20_plain_alerting_rules() throws Exception {
+        assertThat(AlertRules.groups()).allSatisfy(rules -> assertThat(rules).hasSizeLessThanOrEqualTo(20));
+        assertThat(AlertRules.read())
+                .flatMap(rule -> rule.keySet())
+                .containsOnly("alert", "expr", "for", "labels", "annotations");
     }
 }
