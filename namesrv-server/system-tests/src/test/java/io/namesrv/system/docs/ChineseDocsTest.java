@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChineseDocsTest {
     private static final Path CHINESE = DocsTest.ROOT.resolve("docs/zh-CN");
 
-    private static final Pattern CODE_BLOCK = Pattern.compile("(?m)^```\\w*\n[\\s\\S]*?^```$|(?<=\n\n)(?: {4}.*\n+)+");
+    private static final Pattern CODE_BLOCK =
+            Pattern.compile("(?m)^ *```\\w*\n[\\s\\S]*?^ *```$|(?<=\n\n)(?: {4}.*\n+)+");
     private static final Pattern COMMENT = Pattern.compile("(?m)(^| +)(#|//) .*");
     private static final Pattern ROW_OR_ITEM = Pattern.compile("(?m)^(\\||-|\\d+\\.) ");
 

@@ -30,12 +30,21 @@ final class BrokerContainer {
         this.home = programs.createHome(setup.label());
         Path settings = programs.writeSettings(setup.with("namesrvAddr", programs.namesrvAddresses()));
         List<String> java = programs.command(home, "-Xmx384m", "org.apache.rocketmq.broker.BrokerStartup");
-        Files.writeString(home.resolve("mqbroker"), "'" + String.join("' '", java) + "' -c " + settings + "\nexit\n");
-        Files.writeString(home.resolve("mqshutdown"), "[ \"$1\" = broker ] && kill $(pgrep -P 1 java)\n");
+        Files.writeString(
+                home.resolve("mqbroker"),
+                "echo $$ >shell.pid\n'" + String.join("' '", java) + "' -c " + settings + "\nexit\n");
+        Files.writeString(
+                home.resolve("mqshutdown"), "[ \"$1\" = broker ] && kill $(pgrep -P $(cat shell.pid) java)\n");
     }
 
     void start() throws InterruptedException {
-        String script = "cd " + home + "; echo $$ >pid; exec unshare --pid --mount-proc --kill-child sh mqbroker";
+        startBelow("");
+    }
+
+    /** Starts the container with another process 1, such as {@code tini}. */
+    void startBelow(String init) throws InterruptedException {
+        String script =
+                "cd " + home + "; echo $$ >pid; exec unshare --pid --mount-proc --kill-child " + init + " sh mqbroker";
         process = host.start(home.getFileName().toString(), "sh", "-c", script);
         process.awaitOutput(Pattern.compile("boot success"), LIMIT);
     }
@@ -45,9 +54,9 @@ final class BrokerContainer {
         stopWith("kill -TERM $init; sleep 10; kill -KILL $init");
     }
 
-    /** Runs a command in the container, as Kubernetes runs {@code preStop}. */
+    /** Runs a command in the container, as Kubernetes runs {@code preStop}. The end of the container kills it. */
     void stopWithHook(String command) throws InterruptedException {
-        stopWith("nsenter --target $init --pid --mount --wd " + command + "; kill -TERM $init");
+        stopWith("nsenter --target $init --pid --mount --wd " + command + " || exit 0; kill -TERM $init");
     }
 
     private void stopWith(String script) throws InterruptedException {

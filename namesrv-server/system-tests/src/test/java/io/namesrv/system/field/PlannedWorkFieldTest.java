@@ -8,11 +8,14 @@ import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.ApacheScripts;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.BuildPaths;
+import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.NetworkNamespace;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.Traffic;
 import io.namesrv.system.support.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,12 +32,15 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts and retires real brokers with the recipes of {@code docs/operate.md}, under traffic and with its monitoring. */
 @Tag("field")
 @Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class PlannedWorkFieldTest {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -92,36 +99,84 @@ final class PlannedWorkFieldTest {
         assertThat(monitoring.pages().get(0)).startsWith("Outage in group broker-b: ");
     }
 
-    @Test
-    void broker_with_the_only_copy_of_a_topic_is_retired_without_a_loss_or_a_page() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"4.9.7, ''", Clusters.NEWEST + ", tini"})
+    void broker_with_pending_messages_and_the_only_copy_of_topics_is_retired_without_a_loss_or_a_page(
+            String version, String init) throws Exception {
+        assumeTrue(init.isEmpty() || Programs.isOnPath(init), "needs " + init);
         startBroker("4.9.7", "broker-a", 10911);
-        BrokerContainer retired = startBroker(Clusters.NEWEST, "broker-b", 10921);
+        BrokerContainer retired = createBroker(version, "broker-b", 10921);
+        retired.startBelow(init);
+        servers.awaitAlive("broker-b/0");
         startTraffic("-b 10.2.0.11:10921");
-        List<String> steps = servers.blocksOf("operate.md", "Retire a broker").stream()
-                .map(step -> step.replace("10.2.0.12:10911", "10.2.0.11:10921")
-                        .replace("invoices", Clusters.TOPIC)
-                        .replace("GROUP", "traffic_consumer"))
-                .toList();
+        List<String> steps = List.copyOf(servers.blocksOf("operate.md", "Retire a broker"));
 
         assertThat(run("set +e\n" + steps.get(0) + "true")).containsPattern("(?m)^" + Clusters.TOPIC + " .* 1$");
-        run(steps.get(2) + "[ $? != 0 ]");
+        run(steps.get(2));
         assertThat(servers.items("events?kind=perm_wiped"))
                 .as("drains before the topic has a copy")
                 .isEmpty();
+        run(steps.get(1).replace("invoices", Clusters.TOPIC));
+        ChildProcess pending = sendPendingMessages(version);
         run(steps.get(1));
-        assertThat(run(steps.get(2))).contains("update broker config success");
-        assertThat(run(steps.get(3)).lines().filter(line -> line.matches("\\S+ +broker-b +\\d.*")))
-                .isNotEmpty()
-                .allMatch(line -> line.split(" +", -1)[5].equals("0"), "has a Diff of 0");
-        String hook = List.copyOf(servers.blocksOf("operate.md", "Restart all brokers"))
-                .get(2);
-        retired.stopWithHook(hook.replaceAll("(?s).*\\[|].*|,", ""));
-        assertThat(servers.items("events?kind=broker_unregistered")).hasSize(3);
+        for (String command : steps.get(2).strip().lines().toList()) {
+            run(command);
+        }
+        createOnRetiredBroker("%RETRY%new_consumer"); // would end a drain that is not sticky
+        awaitPendingMessages(pending);
+        awaitNoDiff(steps.get(3).replace("GROUP", "traffic_consumer"));
+        awaitNoDiff(steps.get(3).replace("GROUP", "pending_consumer"));
+        assertThat(servers.items("events?kind=perm_restored")).isEmpty();
 
-        assertPagesStay(0, Duration.ofMinutes(6));
-        servers.commandOnAll(steps.get(4).replace("mqnamesrv ", ""));
-        assertThat(servers.commandOnAll("status")).doesNotContain("broker-b");
+        retired.stopWithHook(preStopHook());
+        assertThat(servers.items("events?kind=broker_unregistered")).hasSize(3);
+        run(steps.get(4));
         assertNothingIsLost();
+        assertPagesStay(0, Duration.ofMinutes(6));
+        servers.commandOnAll(steps.get(5).replace("mqnamesrv ", ""));
+        assertThat(servers.commandOnAll("status")).doesNotContain("broker-b");
+    }
+
+    private void createOnRetiredBroker(String topic) throws InterruptedException {
+        assertThat(run("mqadmin updateTopic -n \"$LIST\" -b 10.2.0.11:10921 -t " + topic))
+                .contains("success");
+    }
+
+    private ChildProcess sendPendingMessages(String version) throws Exception {
+        createOnRetiredBroker("invoices");
+        ChildProcess client = processes.add(programs(version)
+                .on(servers.operatorHost())
+                .startClient(
+                        "pending",
+                        "PendingMessagesClient",
+                        ProductionServers.ADDRESSES,
+                        "invoices",
+                        root.resolve("drained").toString()));
+        client.awaitOutput(Pattern.compile("all sent"), LIMIT);
+        return client;
+    }
+
+    private void awaitPendingMessages(ChildProcess client) throws Exception {
+        Files.createFile(root.resolve("drained"));
+        for (String kind : List.of("retry", "transaction", "delayed")) {
+            client.awaitOutput(Pattern.compile("received " + kind), LIMIT);
+        }
+        assertThat(client.output().lines().filter(line -> line.startsWith("returned")))
+                .containsOnly("returned code=0");
+    }
+
+    private void awaitNoDiff(String commands) {
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(
+                                run(commands).lines().filter(line -> line.matches("\\S+ +broker-b +\\d.*")))
+                        .isNotEmpty()
+                        .allMatch(line -> line.split(" +", -1)[5].equals("0"), "has a Diff of 0"));
+    }
+
+    private String preStopHook() throws IOException {
+        return List.copyOf(servers.blocksOf("operate.md", "Restart all brokers"))
+                .get(2)
+                .replaceAll("(?s).*\\[|].*|,", "");
     }
 
     private ApachePeers programs(String version) throws Exception {
@@ -129,13 +184,20 @@ final class PlannedWorkFieldTest {
     }
 
     private BrokerContainer startBroker(String version, String name, int port) throws Exception {
-        BrokerSetup setup = BrokerSetup.master(Clusters.CLUSTER, name, port)
-                .with("brokerIP1", "10.2.0.11")
-                .with("bindAddress", "10.2.0.11");
-        var container = new BrokerContainer(brokerHost, programs(version), setup);
+        BrokerContainer container = createBroker(version, name, port);
         container.start();
         servers.awaitAlive(name + "/0");
         return container;
+    }
+
+    private BrokerContainer createBroker(String version, String name, int port) throws Exception {
+        BrokerSetup setup = BrokerSetup.master(Clusters.CLUSTER, name, port)
+                .with("brokerIP1", "10.2.0.11")
+                .with("bindAddress", "10.2.0.11")
+                .with("messageDelayLevel", "1s 1s 5s 5s 2m")
+                .with("transactionCheckInterval", "10000")
+                .with("transactionCheckMax", "100");
+        return new BrokerContainer(brokerHost, programs(version), setup);
     }
 
     /** The clients poll their routes at the default interval. */

@@ -30,7 +30,12 @@ final class PeerJars {
                 "brokers",
                 "pom.xml",
                 List.of(),
-                List.of("AccessClient.java", "PeerClient.java", "SplitGroupClient.java", "TrafficClient.java"));
+                List.of(
+                        "AccessClient.java",
+                        "PeerClient.java",
+                        "PendingMessagesClient.java",
+                        "SplitGroupClient.java",
+                        "TrafficClient.java"));
     }
 
     /**
