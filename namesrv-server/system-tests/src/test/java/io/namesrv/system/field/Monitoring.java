@@ -16,15 +16,24 @@ import java.util.List;
 import java.util.Queue;
 import java.util.stream.Stream;
 
-/** Prometheus and Alertmanager with the configuration of {@code docs/operate.md}, on the loopback address of the first server. */
+/** A rule engine and Alertmanager with the configuration of {@code docs/operate.md}, on the loopback address of the first server. */
 final class Monitoring {
     static final String ALERTMANAGER = "prometheus-alertmanager";
+
+    enum Engine {
+        PROMETHEUS,
+        VMALERT
+    }
 
     private final NetworkNamespace host;
     private final ChildProcess receiver;
     private final String silenceCommand;
 
     Monitoring(ProductionServers servers, Path root) throws IOException {
+        this(servers, root, Engine.PROMETHEUS);
+    }
+
+    Monitoring(ProductionServers servers, Path root, Engine engine) throws IOException {
         host = servers.operatorHost();
         Queue<String> manual = servers.blocksOf("operate.md", "Monitor with Prometheus");
         Files.copy(
@@ -41,6 +50,31 @@ final class Monitoring {
                 "--storage.path=alertmanager-data",
                 "--web.listen-address=127.0.0.1:9093",
                 "--cluster.listen-address=");
+        switch (engine) {
+            case PROMETHEUS -> startPrometheus();
+            case VMALERT -> startVmalert();
+        }
+    }
+
+    /** Starts vmalert without remote write. */
+    private void startVmalert() {
+        host.start(
+                "victoria-metrics",
+                "victoria-metrics",
+                "-promscrape.config=prometheus.yml",
+                "-promscrape.config.strictParse=false",
+                "-storageDataPath=victoria-data",
+                "-httpListenAddr=127.0.0.1:9090");
+        host.start(
+                "vmalert",
+                "vmalert",
+                "-rule=alerts.yml",
+                "-datasource.url=http://127.0.0.1:9090",
+                "-notifier.url=http://127.0.0.1:9093",
+                "-httpListenAddr=127.0.0.1:8880");
+    }
+
+    private void startPrometheus() {
         host.start(
                 "prometheus",
                 "prometheus",
@@ -77,6 +111,14 @@ final class Monitoring {
         return messages("firing")
                 .filter(message -> message.getString("receiver").equals("on-call"))
                 .map(message -> String.valueOf(message.getByPath("commonAnnotations.summary")))
+                .toList();
+    }
+
+    /** Returns the alerts in all notifications that have reached the pager, also the resolved ones. */
+    List<JSONObject> pagedAlerts() {
+        return Stream.concat(messages("firing"), messages("resolved"))
+                .filter(message -> message.getString("receiver").equals("on-call"))
+                .flatMap(message -> message.getList("alerts", JSONObject.class).stream())
                 .toList();
     }
 
