@@ -33,9 +33,16 @@ final class StaleTopics {
 
     private static final int SYSTEM_TOPICS_MAX = 32;
 
-    /** The system topics that a broker with a new store can lack until its first transaction. */
-    private static final Set<String> TRANSACTION_TOPICS =
-            Set.of("RMQ_SYS_TRANS_HALF_TOPIC", "RMQ_SYS_TRANS_OP_HALF_TOPIC", "TRANS_CHECK_MAX_TIME_TOPIC");
+    /** The system topics that a new store can lack, because a transaction, a proxy or an operator creates them. */
+    private static final Set<String> CREATED_ON_DEMAND = Set.of(
+            "RMQ_SYS_TRANS_HALF_TOPIC",
+            "RMQ_SYS_TRANS_OP_HALF_TOPIC",
+            "TRANS_CHECK_MAX_TIME_TOPIC",
+            "RMQ_SYS_TRACE_TOPIC",
+            "DefaultHeartBeatSyncerTopic",
+            "CHECKPOINT_TOPIC",
+            "TBW102",
+            "AUTO_CREATE_TOPIC_KEY");
 
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
@@ -77,7 +84,7 @@ final class StaleTopics {
             seemsWhole = returned
                     && !SplitRegistration.hasSizeOfPart(registration.table().size())
                     && systemTopicsOf(group, omitted).stream()
-                            .allMatch(topic -> newStore && TRANSACTION_TOPICS.contains(topic));
+                            .allMatch(topic -> newStore && CREATED_ON_DEMAND.contains(topic));
             suspect(omitted, now + (seemsWhole ? RETURN_MILLIS : CONFIRMATION_MILLIS));
         } else {
             // The registration has either new topics, or a part of a table whose next part can clear the suspects.

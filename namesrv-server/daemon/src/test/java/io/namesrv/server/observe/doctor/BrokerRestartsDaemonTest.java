@@ -58,6 +58,7 @@ class BrokerRestartsDaemonTest extends ProblemsFixture {
     @ParameterizedTest
     @CsvSource({
         "an empty store, 1, TBW102 b1, false",
+        "an empty store without automatic creation, 1, b1 SELF_TEST_TOPIC, false",
         "a deleted topic, 10, TBW102 b1 RMQ_SYS_TRANS_HALF_TOPIC, false",
         "a part of the table, 10, TBW102 b1, true",
         "a small part after a kill, 1, TBW102 RMQ_SYS_TRANS_HALF_TOPIC, true",
