@@ -24,6 +24,8 @@ RUN for apache in 4.5.0 4.5.1 4.5.2 4.6.0 4.6.1 4.7.0 4.7.1 4.8.0 4.9.0 4.9.1 4.
     done
 # Guides for Apache's image mount an edited runserver.sh over this one. mqnamesrv then uses the copy.
 RUN cp rocketmq-current/bin/runserver.sh rocketmq-current/bin/runserver-original.sh
+# Only mqnamesrv is on the PATH, because bin/mqadmin would hide RocketMQ's tool in a derived image.
+RUN mkdir rocketmq-current/path && ln -s ../bin/mqnamesrv rocketmq-current/path/mqnamesrv
 # Shortens the startup. Only the JVM that made the class data archive can use it, and only with these jars in this place.
 # The server also starts without it.
 RUN rocketmq-current/bin/mqnamesrv class-archive || true
@@ -41,7 +43,7 @@ RUN echo rocketmq:x:3000: >>/etc/group \
         mkdir -p $dir && chown 3000:0 $dir && chmod 775 $dir || exit; \
     done
 ENV HOME=/home/rocketmq \
-    PATH=${PATH}:/home/rocketmq/rocketmq-${VERSION}/bin \
+    PATH=${PATH}:/home/rocketmq/rocketmq-${VERSION}/path \
     ROCKETMQ_HOME=/home/rocketmq/rocketmq-${VERSION} \
     NAMESRV_DEFAULT_METRICS_PORT=9557 \
     NAMESRV_DEFAULT_METRICS_BIND_ADDRESS=0.0.0.0

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,8 +71,15 @@ final class DockerfileIT {
                     container, "ls", "../lib/namesrv.jsa", "/home/rocketmq/logs/rocketmqlogs/namesrv.log"));
             ExitResult mountPoints = scripts.run(commandInside(
                     container, "sh", "-c", "cd /home/rocketmq && stat -c '%u:%g %a' namesrv logs .rocketmq_data"));
+            String path = Stream.of(Files.readString(Path.of("/proc/" + container.pid() + "/environ"))
+                            .split("\0"))
+                    .filter(variable -> variable.startsWith("PATH="))
+                    .findFirst()
+                    .orElseThrow();
+            ExitResult byName = scripts.run(commandInside(container, "env", path, "mqnamesrv", "--version"));
             container.terminate();
 
+            assertThat(byName.out()).contains(version());
             assertThat(mountPoints.out()).isEqualTo("3000:0 775\n".repeat(3));
             assertThat(health).isEqualTo(new ExitResult(0, "", ""));
             assertThat(createdFiles.exitCode()).as(createdFiles.toString()).isZero();
