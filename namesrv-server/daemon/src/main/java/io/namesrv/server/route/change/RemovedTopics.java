@@ -256,7 +256,8 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
             Set<String> retained = new HashSet<>(); // the latest loss of a topic is enough to report it
             groupRemovals.descendingIterator().forEachRemaining(removal -> {
                 if (!removal.reduced) {
-                    topicsOfGroups -= removal.retainTopics(topic -> isUnavailable(topic) && retained.add(topic));
+                    topicsOfGroups -=
+                            removal.retainTopics(topic -> isUnavailable(routes, topic) && retained.add(topic));
                 }
             });
         }
@@ -275,7 +276,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     }
 
     /** Returns whether an application's topic has lost all groups that declare it readable and writable. */
-    private boolean isUnavailable(String topic) {
+    static boolean isUnavailable(RouteInfoManager routes, String topic) {
         int both = PermName.READ | PermName.WRITE;
         return TopicKind.of(topic) == TopicKind.NORMAL
                 && routes.topic(topic).stream()

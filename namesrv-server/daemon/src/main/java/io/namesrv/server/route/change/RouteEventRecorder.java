@@ -192,15 +192,18 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         /**
-         * Returns some rows of a removal, first those of topics that have lost their last route. After a restart, only
+         * Returns some rows of a removal, first those of topics that have lost their last usable group. After a restart, only
          * their events show that these topics are unavailable.
          */
         private List<QueueEdit> rowsToName(GroupQueuesRemoval removal) {
             Set<QueueEdit> rows = new LinkedHashSet<>();
             for (int i = 0; i < removal.topics().size() && rows.size() < namedTopicsMax; i++) {
                 String topic = removal.topics().get(i);
+                if (!RemovedTopics.isUnavailable(routes, topic)) {
+                    continue;
+                }
                 for (TopicQueueEntry entry : removal.queues().get(i)) {
-                    if (routes.topic(topic).isEmpty() && isApplicationTopic(topic, entry.brokerName())) {
+                    if (isApplicationTopic(topic, entry.brokerName())) {
                         rows.add(new QueueEdit(topic, Optional.of(entry), Optional.empty()));
                     }
                 }

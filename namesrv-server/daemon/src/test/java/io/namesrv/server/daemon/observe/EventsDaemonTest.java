@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the events that the admin server returns for changes of brokers, topics and settings. */
 class EventsDaemonTest {
@@ -297,12 +298,16 @@ class EventsDaemonTest {
         assertThat(deleted.get(20).getString("text")).isEqualTo("480 more topics in the same transaction");
     }
 
-    @Test
-    void topic_that_loses_its_last_route_is_named_first() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void topic_that_loses_its_last_usable_group_is_named_first(boolean hasReadOnlyCopy) throws Exception {
         TestBroker.Topic[] topics = IntStream.range(0, 500)
                 .mapToObj(i -> new TestBroker.Topic("many-" + i))
                 .toArray(TestBroker.Topic[]::new);
         daemon.register(master().topics(topics), TestBroker.numbered(2).topics(Arrays.copyOf(topics, 499)));
+        if (hasReadOnlyCopy) {
+            daemon.register(TestBroker.numbered(3).topics(topics[0], topics[499].perm(4)));
+        }
 
         daemon.request(master().unregister());
 
