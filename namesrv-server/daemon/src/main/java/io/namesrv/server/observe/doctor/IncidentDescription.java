@@ -114,7 +114,7 @@ final class IncidentDescription {
         if (condition != Condition.CUT_OFF
                 && incident.stream().allMatch(failure -> failure.outage().kind().isRemoval())) {
             advice = Phrase.of(
-                    "{} If brokers were removed on purpose, run mqnamesrv dismiss on each name server.", advice);
+                    "{} If brokers were removed on purpose, run mqnamesrv dismiss NAME on each name server.", advice);
         }
         return new OutageSummary(
                 (sendsFail ? Severity.ERROR : Severity.WARNING).label(),

@@ -391,8 +391,8 @@ export const CHINESE_DIAGNOSES = {
     '{0}该命令把生产者转到其他 Broker 组，消息 Key 对应的队列会因此改变。',
   '{} Brokers that failed earlier: {}, mostly in {}.': '{0}此前已有 {1} 个 Broker 故障，主要位于{2}。',
   '{} Brokers that failed earlier: {}.': '{0}此前已有 {1} 个 Broker 故障。',
-  '{} If brokers were removed on purpose, run mqnamesrv dismiss on each name server.':
-    '{0}如果是有意下线，请在每个节点上执行 mqnamesrv dismiss。',
+  '{} If brokers were removed on purpose, run mqnamesrv dismiss NAME on each name server.':
+    '{0}如果是有意下线，请在每个节点上执行 mqnamesrv dismiss NAME。',
   '{} No drain is suggested for {} of the groups, because some of their topics have no other working group.':
     '{0}其中 {1} 个 Broker 组不建议摘流，因为它们的部分主题没有其他可用的组。',
   '{} Brokers that failed later: {}.': '{0}此后又有 {1} 个 Broker 故障。',

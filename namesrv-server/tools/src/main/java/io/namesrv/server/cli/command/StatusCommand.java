@@ -66,7 +66,8 @@ public final class StatusCommand extends AdminCommand {
     }
 
     private void printCounts(Status status, Health health, ProblemList problems, OutageSummary outage) {
-        long remaining = status.sizes().brokers() - countUnresponsive(problems);
+        long remaining = Math.min(
+                status.sizes().brokers() - countUnresponsive(problems), outage.brokers() - outage.affectedBrokers());
         String brokers = seemsIsolated(problems)
                 ? brokers(status, Optional.of(problems)).text()
                 : remaining + " of " + outage.brokers() + " left"

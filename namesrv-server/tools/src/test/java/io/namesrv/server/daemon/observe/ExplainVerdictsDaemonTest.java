@@ -276,6 +276,6 @@ final class ExplainVerdictsDaemonTest {
     @Test
     void help_refers_to_the_cases_of_strict() {
         assertThat(run("explain", "--help").out().replaceAll("\\s+", " "))
-                .contains("if clients cannot use the route. For the cases, see commands.md");
+                .contains("keeps clients from using the route. For the cases, see commands.md");
     }
 }
