@@ -133,7 +133,7 @@ public final class NamesrvProcess implements AutoCloseable {
         ApachePeers apaches = ApachePeers.allPrograms(version, directory, "").withJvmOptions(jvmOptions);
         Path home = apaches.createHome("apache-namesrv");
         Properties all = properties(port, settings);
-        all.setProperty("kvConfigPath", home.resolve("kvConfig.json").toString());
+        all.putIfAbsent("kvConfigPath", home.resolve("kvConfig.json").toString());
         Path file = ApachePeers.writeProperties(home.resolve("namesrv.properties"), all);
         return startApacheWithFile(apaches, "apache-namesrv", file, port);
     }
