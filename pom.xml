@@ -34,7 +34,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed time makes builds reproducible: byte-identical jars with the same JDK and umask 022 or 002. -->
-    <project.build.outputTimestamp>2027-01-01T06:26:33Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Set by git-commit-id-maven-plugin if the build runs in a Git repository. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
     <!-- JaCoCo adds its agent to this property. -->
