@@ -93,7 +93,7 @@ final class DeadMasterFieldTest {
                 "10.2.3.1",
                 BrokerSetup.master(Clusters.CLUSTER, "c", 10911));
         awaitBrokers(3);
-        createTopic();
+        servers.createTopic();
 
         cutOffOneServer();
         assertThat(loseMachine("c", 1))
@@ -119,15 +119,8 @@ final class DeadMasterFieldTest {
                 BrokerSetup.master(Clusters.CLUSTER, "b", 10911));
     }
 
-    private void createTopic() throws Exception {
-        assertThat(ApachePeers.of(Clusters.NEWEST, root, ProductionServers.ADDRESSES)
-                        .on(servers.operatorHost())
-                        .mqadmin("updateTopic", "-c", Clusters.CLUSTER, "-t", Clusters.TOPIC))
-                .contains("success");
-    }
-
     private void startTraffic() throws Exception {
-        createTopic();
+        servers.createTopic();
         clients = new WatchingClients(
                 Clusters.NEWEST,
                 processes.add(ApachePeers.withRouteWatch(Clusters.NEWEST, root)

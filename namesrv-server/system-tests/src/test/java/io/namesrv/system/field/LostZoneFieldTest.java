@@ -81,6 +81,7 @@ final class LostZoneFieldTest {
             }
         }
         awaitAllBrokers();
+        servers.createTopic();
         monitoring = new Monitoring(servers, root);
         clients = new WatchingClients(
                 Clusters.NEWEST,
@@ -90,7 +91,7 @@ final class LostZoneFieldTest {
                         .startClient(
                                 "traffic",
                                 "FailoverClient",
-                                Clusters.CLUSTER,
+                                Clusters.TOPIC,
                                 RoutedCluster.ACCESS_KEY,
                                 RoutedCluster.SECRET_KEY,
                                 "ns=10.0.0.1:9876")));

@@ -1,5 +1,6 @@
 package io.namesrv.system.field;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
@@ -161,6 +162,14 @@ final class ProductionServers {
 
     NetworkNamespace host(int index) {
         return hosts.get(index);
+    }
+
+    /** Creates {@link Clusters#TOPIC} on all real masters. The loss of a group with only system topics is no outage. */
+    void createTopic() throws Exception {
+        assertThat(ApachePeers.of(Clusters.NEWEST, root, ADDRESSES)
+                        .on(operatorHost())
+                        .mqadmin("updateTopic", "-c", Clusters.CLUSTER, "-t", Clusters.TOPIC))
+                .contains("success");
     }
 
     void awaitAlive(String... brokers) {
