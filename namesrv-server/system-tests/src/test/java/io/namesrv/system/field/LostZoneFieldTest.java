@@ -208,10 +208,7 @@ final class LostZoneFieldTest {
     private void recover(int number) throws InterruptedException {
         servers.endIsolation();
         awaitAllBrokers();
-        // Alertmanager reports changes of a group only every 5 minutes.
-        patiently()
-                .atMost(Duration.ofMinutes(8))
-                .until(() -> monitoring.notifications(OUTAGE, "resolved").size() == number);
+        patiently().until(() -> monitoring.notifications(OUTAGE, "resolved").size() == number);
         assertThat(monitoring.notifications(OUTAGE, "firing")).hasSize(number);
     }
 

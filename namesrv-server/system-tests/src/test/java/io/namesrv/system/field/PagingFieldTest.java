@@ -36,7 +36,7 @@ final class PagingFieldTest {
     private static final String BROKER_IP = "10.2.0.11";
     private static final String OUTAGE = "Outage in group a: The master of a at 10.2.0.11:10911 is lost";
 
-    /** Alertmanager reports the changes of a group every 5 minutes. */
+    /** By default, Alertmanager reports the changes of a group every 5 minutes. */
     private static final Duration NEXT_NOTIFICATION = Duration.ofSeconds(315);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
