@@ -24,7 +24,8 @@ property() {
     systemctl show namesrv --value --property "$1"
 }
 
-# Sets JVM options for the next start. Without the optimizing compiler, the emulation is faster.
+# Sets JVM options for the next start. Without the optimizing compiler, the emulation is faster. With it, the JVM can
+# crash under qemu with SIGILL.
 set_options() {
     mkdir -p /etc/systemd/system/namesrv.service.d
     printf '[Service]\nEnvironment="JAVA_OPT_EXT=-XX:TieredStopAtLevel=1 %s"\n' "$*" >/etc/systemd/system/namesrv.service.d/options.conf
@@ -110,6 +111,7 @@ second_service_starts() {
     install -d /etc/namesrv2
     printf 'listenPort=9886\nadminPort=19886\n' >/etc/namesrv2/namesrv.properties
     as_operator "$(manual install.md 'Two name servers on one machine' 2)"
+    cp -r /etc/systemd/system/namesrv.service.d /etc/systemd/system/namesrv2.service.d
     systemctl daemon-reload
     systemctl start namesrv2
     curl -fsS 127.0.0.1:19886/readyz
