@@ -116,9 +116,9 @@ final class PlannedWorkFieldTest {
         assertThat(servers.items("events?kind=perm_wiped"))
                 .as("drains before the topic has a copy")
                 .isEmpty();
-        run(steps.get(1).replace("invoices", Clusters.TOPIC));
+        createTopic(steps.get(1).replace("invoices", Clusters.TOPIC));
         ChildProcess pending = sendPendingMessages(version);
-        run(steps.get(1));
+        createTopic(steps.get(1));
         for (String command : steps.get(2).strip().lines().toList()) {
             run(command);
         }
@@ -138,8 +138,12 @@ final class PlannedWorkFieldTest {
     }
 
     private void createOnRetiredBroker(String topic) throws InterruptedException {
-        assertThat(run("mqadmin updateTopic -n \"$LIST\" -b 10.2.0.11:10921 -t " + topic))
-                .contains("success");
+        createTopic("mqadmin updateTopic -n \"$LIST\" -b 10.2.0.11:10921 -t " + topic);
+    }
+
+    /** Checks the output of the command, because {@code mqadmin} exits with 0 even if it fails. */
+    private void createTopic(String command) throws InterruptedException {
+        assertThat(run(command)).contains("success");
     }
 
     private ChildProcess sendPendingMessages(String version) throws Exception {
