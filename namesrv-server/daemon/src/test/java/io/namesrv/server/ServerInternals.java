@@ -2,6 +2,7 @@ package io.namesrv.server;
 
 import io.namesrv.core.Guarded;
 import io.namesrv.core.PauseAwareClock;
+import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.internal.ConnectionPolicy;
@@ -47,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
@@ -138,6 +140,20 @@ public record ServerInternals(NamesrvController controller) {
                         .filter(broker -> broker.connection().value() == connection)
                         .findFirst()
                         .map(broker -> new LinkState(source, isCut.test(broker.brokerAddr()))));
+    }
+
+    /** Replaces each listener of the connections. Must be called before the server starts. */
+    public void wrapConnectionListeners(UnaryOperator<ConnectionListener> wrapper) throws ReflectiveOperationException {
+        Object connections = field(controller.remoting.server(), "openConnections", Object.class);
+        Field listeners = connections.getClass().getDeclaredField("listeners");
+        listeners.setAccessible(true);
+        List<?> previous = (List<?>) listeners.get(connections);
+        listeners.set(
+                connections,
+                previous.stream()
+                        .map(ConnectionListener.class::cast)
+                        .map(wrapper)
+                        .toList());
     }
 
     /** Occupies all I/O threads for this time, and returns when they run again. */

@@ -46,7 +46,9 @@ class NameServerTest {
             namesrv.awaitBroker("b1");
 
             assertThat(waiting.join()).containsExactly(new QueueData("b1", 4, 4, 6, 0));
-            assertThat(namesrv.brokers()).containsExactly("b1");
+            // If the registration was slow, an immediate close would give the broker 30 seconds to reconnect.
+            await().during(Duration.ofMillis(500))
+                    .untilAsserted(() -> assertThat(namesrv.brokers()).containsExactly("b1"));
 
             broker.close();
             namesrv.awaitNoBroker("b1", LONG);

@@ -99,6 +99,7 @@ final class Daemon {
     }
 
     void stall() {
+        daemon.reportSlowResponses(true);
         daemon.internals().stallIoThreads(REAL_STALL);
         hasStalled = true;
     }
@@ -109,6 +110,8 @@ final class Daemon {
             hasStalled = false;
             long end = System.nanoTime() + AFTER_STALL.toNanos();
             await().until(() -> System.nanoTime() - end >= 0);
+            awaitClosed();
+            daemon.reportSlowResponses(false);
         }
     }
 

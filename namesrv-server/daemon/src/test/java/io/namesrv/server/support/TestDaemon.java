@@ -68,6 +68,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private MonotonicClock monotonicClock = MonotonicClock.system();
     private Clock wallClock = Clock.systemUTC();
     private PeerTimeouts peerTimeouts = LONG_PEER_TIMEOUTS;
+    private volatile boolean hidesSlowResponses = true;
     private final List<String> fatalErrors = new CopyOnWriteArrayList<>();
     private final BrokerHistory brokers = new BrokerHistory();
 
@@ -115,6 +116,11 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return this;
     }
 
+    /** Sets whether slow responses have their real effects. By default, {@link SlowResponseFilter} prevents them. */
+    public void reportSlowResponses(boolean enabled) {
+        hidesSlowResponses = !enabled;
+    }
+
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
         home = Files.createTempDirectory("namesrv");
@@ -148,6 +154,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     private void start() throws Exception {
         controller = newController();
+        internals().wrapConnectionListeners(listener -> new SlowResponseFilter(listener, () -> hidesSlowResponses));
         if (monotonicClock instanceof FakeMonotonicClock fake) {
             fake.setTickTask(() -> internals().tick());
         }

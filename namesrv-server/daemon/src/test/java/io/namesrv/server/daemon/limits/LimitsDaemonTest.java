@@ -80,7 +80,6 @@ final class LimitsDaemonTest {
         assertThat(daemon.routes().topicsOfBroker("b2")).containsExactly("b0");
         assertThat(daemon.request(broker.queryDataVersion()).fields()).containsEntry("changed", "true");
         assertThat(daemon.internals().events(EventType.LIMIT_HIT))
-                .filteredOn(event -> event.topic() != null) // a slow machine adds events about slow responses
                 .extracting(EventDetails::broker, EventDetails::topic, EventDetails::text)
                 .containsExactly(tuple("b2", "b1", "2 topics skipped, topicsMax: the limit of 8 is reached"));
     }

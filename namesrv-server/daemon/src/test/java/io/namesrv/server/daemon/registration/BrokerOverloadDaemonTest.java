@@ -94,6 +94,7 @@ final class BrokerOverloadDaemonTest {
     @Test
     @MostlyWaits
     void brokers_that_give_up_waiting_stay_until_they_register_again() throws Exception {
+        daemon.reportSlowResponses(true);
         try (RegistrationBurst burst = new RegistrationBurst(daemon.port(), 12, 1000)) {
             daemon.internals().blockRegistrationsUntil(overloadEnd);
             assertThat(burst.register(5, Duration.ofSeconds(4))).isEqualTo(12);
@@ -114,6 +115,7 @@ final class BrokerOverloadDaemonTest {
     @Test
     @MostlyWaits
     void broker_does_not_expire_while_its_registration_waits_on_an_old_or_new_connection() throws Exception {
+        daemon.reportSlowResponses(true);
         DaemonConnection first = registered(master());
         registered(numbered(2));
         daemon.internals().blockRegistrationsUntil(overloadEnd);
