@@ -12,6 +12,8 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,9 @@ final class SmallMemoryChaosIT {
     /** The promised limit is five seconds. The rest is for a start on a busy machine. */
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(10);
 
+    /** The short attack shares the machine with other tests, so it checks only that the daemon does not hang. */
+    private static final Duration HANG_LIMIT = Duration.ofMinutes(1);
+
     private static final int TOPICS = 2_000;
 
     @TempDir
@@ -44,16 +49,17 @@ final class SmallMemoryChaosIT {
 
     @Test
     void daemon_with_96_MiB_survives_a_short_attack() throws Exception {
-        attack(Duration.ofSeconds(8));
+        attack(Duration.ofSeconds(8), HANG_LIMIT);
     }
 
     @Test
     @Tag("chaos")
     void daemon_with_96_MiB_survives_two_minutes_of_attacks() throws Exception {
-        attack(Duration.ofMinutes(2));
+        attack(Duration.ofMinutes(2), RESPONSE_LIMIT);
     }
 
-    private void attack(Duration time) throws Exception {
+    /** Attacks the daemon for this time, and continues until its next response. */
+    private void attack(Duration time, Duration responseLimit) throws Exception {
         int port = FreePorts.forServer();
         Scripts scripts = new Scripts(home)
                 .with("JAVA_OPT_EXT", "-Xmx96m")
@@ -76,27 +82,27 @@ final class SmallMemoryChaosIT {
                 }
             });
             attackers.add(broker);
-            while (System.nanoTime() - begin < time.toNanos()) {
+            while (lastResponse - begin < time.toNanos()) {
                 if (!daemon.isAlive()) {
                     daemon.close();
                     daemon = scripts.start("sh", "mqnamesrv"); // like a service manager
                     starts++;
                 }
-                if (isResponding(port)) {
+                if (isResponding(port, responseLimit)) {
                     Duration silence = Duration.ofNanos(System.nanoTime() - lastResponse);
                     longest = longest.compareTo(silence) > 0 ? longest : silence;
                     lastResponse = System.nanoTime();
                 }
                 assertThat(Duration.ofNanos(System.nanoTime() - lastResponse))
                         .as("no response: " + daemon.out() + daemon.err())
-                        .isLessThan(RESPONSE_LIMIT);
+                        .isLessThan(responseLimit);
                 Thread.sleep(50);
             }
             System.out.printf(
                     "longest time without a response %s, %s registrations, %d starts%n", longest, registered, starts);
             stop(attackers);
             assertThat(failures).isEmpty();
-            await().atMost(Duration.ofSeconds(20)).until(() -> canRegister(port));
+            await().atMost(responseLimit.multipliedBy(2)).until(() -> canRegister(port));
         } finally {
             stop(attackers);
             daemon.close();
@@ -135,8 +141,10 @@ final class SmallMemoryChaosIT {
         return thread;
     }
 
-    private static boolean isResponding(int port) {
-        try (DaemonConnection peer = new DaemonConnection(port)) {
+    private static boolean isResponding(int port, Duration timeout) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+                DaemonConnection peer = new DaemonConnection(socket)) {
+            socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
             return peer.request(TestBroker.numbered(1).heartbeat()).code() == 0;
         } catch (IOException ignored) {
             return false;
