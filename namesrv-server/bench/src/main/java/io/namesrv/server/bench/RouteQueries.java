@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -27,6 +28,8 @@ final class RouteQueries implements Requests {
 
     /** In a binary header, the opaque follows the code, the language and the version. */
     private static final int BINARY_OPAQUE_START = FrameEncoder.PREFIX_BYTES + 5;
+
+    private static final int DEPTH_MAX = 16;
 
     private final Names names;
     private final Layout layout;
@@ -105,6 +108,9 @@ final class RouteQueries implements Requests {
     private void checkRoute(int topic, byte[] body) throws IOException {
         List<String> found = new ArrayList<>();
         try {
+            JsonReader check = new JsonReader(body, DEPTH_MAX); // fastjson2 is recursive, and can overflow the stack
+            check.skip();
+            check.end();
             JSONObject route = JSON.parseObject(body);
             for (JSONObject broker : route.getList("brokerDatas", JSONObject.class)) {
                 found.add(broker.get("brokerName") + " at " + new HashMap<>(broker.getJSONObject("brokerAddrs")));

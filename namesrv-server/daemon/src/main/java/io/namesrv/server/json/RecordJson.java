@@ -90,6 +90,9 @@ public final class RecordJson {
 
     private static final int DEPTH_MAX = 8;
 
+    /** The nesting that {@link #parse} accepts. */
+    public static final int PARSE_DEPTH_MAX = 256;
+
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -145,8 +148,34 @@ public final class RecordJson {
         return members;
     }
 
-    /** Parses a JSON object into maps and lists; empty if the text is not a JSON object. */
+    /** Parses a JSON object into maps and lists; empty if the text is not a JSON object, or is nested too deeply. */
     public static Optional<Object> parse(String text) {
+        return isShallow(text) ? parseUnchecked(text) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the nesting is certainly within {@link #PARSE_DEPTH_MAX}. A text with few brackets and comments
+     * need not be strict JSON, because scripts also send single quotes and trailing commas.
+     */
+    public static boolean isShallow(String text) {
+        try {
+            if (text.chars().filter(c -> c == '{' || c == '[' || c == '/').count() > PARSE_DEPTH_MAX) {
+                validate(text.getBytes(StandardCharsets.UTF_8), PARSE_DEPTH_MAX);
+            }
+            return true;
+        } catch (JsonFormatException ignored) {
+            return false;
+        }
+    }
+
+    /** fastjson2 recurses for each nested value and each consecutive comment, and can overflow the stack. */
+    private static void validate(byte[] text, int maxDepth) {
+        JsonReader json = new JsonReader(text, maxDepth);
+        json.skip();
+        json.end();
+    }
+
+    private static Optional<Object> parseUnchecked(String text) {
         try {
             return Optional.ofNullable(JSON.parseObject(text, JSONReader.Feature.DisableReferenceDetect));
         } catch (RuntimeException ignored) {
@@ -159,8 +188,8 @@ public final class RecordJson {
      * nested JSON, and {@link ShapeException} for any other value.
      */
     public static Map<String, Object> decode(byte[] body) {
-        new JsonReader(body, DEPTH_MAX).skip(); // fastjson2 is recursive, and can overflow the stack
-        return parse(new String(body, StandardCharsets.UTF_8))
+        validate(body, DEPTH_MAX);
+        return parseUnchecked(new String(body, StandardCharsets.UTF_8))
                 .map(JSONObject.class::cast)
                 .orElseThrow(() -> new ShapeException("the body", "an object"));
     }

@@ -3,6 +3,7 @@ package io.namesrv.server.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.RecordJson.Name;
 import io.namesrv.server.json.RecordJson.Omit;
@@ -36,6 +37,20 @@ class RecordJsonTest {
 
     private static Report read(String json) {
         return RecordJson.read(RecordJson.parse(json).orElseThrow(), Report.class);
+    }
+
+    @Test
+    void text_that_would_overflow_the_stack_is_rejected() {
+        for (String text : List.of("{\"a\":" + "Set[".repeat(100_000), "{\"a\":1}" + "/**/".repeat(100_000))) {
+            assertThat(RecordJson.parse(text)).isEmpty();
+            assertThatThrownBy(() -> RecordJson.decode(text.getBytes(StandardCharsets.UTF_8)))
+                    .isInstanceOf(JsonFormatException.class);
+        }
+    }
+
+    @Test
+    void many_shallow_values_are_accepted() {
+        assertThat(RecordJson.parse("{\"a\":[" + "{},".repeat(1_000) + "{}]}")).isPresent();
     }
 
     @Test

@@ -144,6 +144,10 @@ public final class ActionEndpoints {
     }
 
     private static String parseValue(String body) {
+        if (!RecordJson.isShallow(body)) {
+            throw AdminException.badRequest(
+                    "the body must be valid JSON with at most " + RecordJson.PARSE_DEPTH_MAX + " levels of nesting");
+        }
         Object value = RecordJson.parse(body).orElse("") instanceof Map<?, ?> object ? object.get("value") : null;
         if (value instanceof String || value instanceof Number || value instanceof Boolean) {
             return value.toString();

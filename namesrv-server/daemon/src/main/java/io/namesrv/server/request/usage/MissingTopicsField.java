@@ -1,10 +1,13 @@
 package io.namesrv.server.request.usage;
 
 import com.alibaba.fastjson2.JSON;
-import com.alibaba.fastjson2.JSONException;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.remoting.RequestProcessor;
+import io.namesrv.remoting.json.JsonFormatException;
+import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.protocol.RemotingCommand;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -51,11 +54,15 @@ public final class MissingTopicsField {
     /** Returns the topics in a response; none if it lacks a valid field. */
     public static List<String> read(RemotingCommand response) {
         try {
-            List<?> names = JSON.parseArray(response.extFields().getOrDefault(NAME, "[]"));
-            return names == null
-                    ? List.of()
-                    : names.stream().limit(TOPICS_MAX).map(String::valueOf).toList();
-        } catch (JSONException ignored) {
+            JsonReader json =
+                    new JsonReader(response.extFields().getOrDefault(NAME, "[]").getBytes(StandardCharsets.UTF_8), 1);
+            List<String> names = new ArrayList<>();
+            json.beginArray();
+            while (names.size() < TOPICS_MAX && json.nextNonNullElement()) {
+                names.add(json.stringOrText());
+            }
+            return List.copyOf(names);
+        } catch (JsonFormatException ignored) {
             return List.of();
         }
     }

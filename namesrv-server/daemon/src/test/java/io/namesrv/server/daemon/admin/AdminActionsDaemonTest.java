@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the changes that the admin server allows, and the requests for changes that it rejects. */
 class AdminActionsDaemonTest {
@@ -200,6 +201,22 @@ class AdminActionsDaemonTest {
 
         assertThat(response.statusCode()).isEqualTo(status);
         assertThat(response.body()).contains("\"code\":\"" + code + "\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[", "Set[", "{\"a\":", "/**/"})
+    void deeply_nested_body_is_rejected_with_the_reason(String level) throws Exception {
+        HttpResponse<String> response =
+                sendJson("PUT", "/api/v1/config/evictionMisses", "{\"value\":" + level.repeat(10_000));
+
+        Http.assertError(response, 400, "the body must be valid JSON with at most 256 levels of nesting");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{'value':'3'}", "{\"value\":3,}", "/* three */ {\"value\":3}"})
+    void body_need_not_be_strict_json(String body) throws Exception {
+        assertThat(sendJson("PUT", "/api/v1/config/evictionMisses", body).body())
+                .isEqualTo("{\"key\":\"evictionMisses\",\"value\":\"3\"}");
     }
 
     @Test
