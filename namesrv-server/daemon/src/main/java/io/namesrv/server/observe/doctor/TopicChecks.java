@@ -171,6 +171,7 @@ final class TopicChecks {
         Set<String> reported = new HashSet<>();
         inspection.sources().anomalies().staleTopics().forEach((group, omitted) -> {
             List<String> topics = omitted.stream()
+                    .filter(topic -> !diagnosis.isOnlyRestored(topic, group))
                     .filter(topic -> !findings.silences().apply(topic))
                     .toList();
             diagnosis.stale(group, topics.stream()).ifPresent(finding -> {

@@ -306,6 +306,15 @@ final class TopicDiagnosis {
                                 : commands);
     }
 
+    /**
+     * Returns whether the queues of a topic on a group are only restored. If the master omits such a topic, it was probably
+     * deleted while this server was down. That is no error, because the route expires by itself.
+     */
+    boolean isOnlyRestored(String topic, String group) {
+        return queuesOf(topic).stream()
+                .anyMatch(entry -> entry.restored() && entry.brokerName().equals(group));
+    }
+
     /** Describes the topics that a master no longer registers, although they are still in its routes. */
     Optional<Finding> stale(String group, Stream<String> topics) {
         NameSampler<QueueData> stale = new NameSampler<>(Findings.LIMIT);

@@ -207,7 +207,7 @@ final class TopicVerdicts {
         for (var stale : inspection.sources().anomalies().staleTopics().entrySet()) {
             Optional<Finding> finding =
                     diagnosis.stale(stale.getKey(), Stream.of(topic).filter(stale.getValue()::contains));
-            if (finding.isPresent()) {
+            if (finding.isPresent() && !diagnosis.isOnlyRestored(topic, stale.getKey())) {
                 return failure(Severity.ERROR, finding.get());
             }
         }

@@ -364,6 +364,33 @@ class DiagnosesDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void topic_that_was_deleted_while_the_server_was_down_expires_without_an_error() throws Exception {
+        daemon.with("routeSnapshotEnable", true).restart();
+        daemon.register(
+                broker(1, IntStream.rangeClosed(0, 120).mapToObj(i -> "t" + i).toArray(String[]::new)));
+        daemon.restart();
+        TestBroker master = broker(
+                        1, IntStream.range(0, 120).mapToObj(i -> "t" + i).toArray(String[]::new))
+                .counter(2);
+
+        for (int i = 0; i < 3; i++) {
+            daemon.register(master);
+            clock.advance(30_000);
+            daemon.internals().scanNow();
+
+            assertThat(problems()).noneMatch(line -> line.startsWith("topic_"));
+            assertThat(verdict("t120")).singleElement().asString().startsWith("Sends to t120 may fail");
+            assertThat(daemon.controller().route("t120")).isPresent();
+        }
+        daemon.register(master);
+        clock.advance(31_000);
+        daemon.internals().scanNow();
+
+        assertThat(daemon.controller().route("t120")).isEmpty();
+        assertThat(problems()).noneMatch(line -> line.startsWith("topic_"));
+    }
+
+    @Test
     void registrations_of_new_topics_and_split_tables_put_no_topic_in_doubt() throws Exception {
         TestBroker secondPart = numbered(1).topics(new Topic("new1"), new Topic("new2"));
         daemon.register(broker(1, "orders"), secondPart.counter(2));
