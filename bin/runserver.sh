@@ -70,6 +70,18 @@ class_path() (
     printf '%s' "${CLASSPATH-}"
 )
 
+# Checks whether the class path must be passed with -cp instead of CLASSPATH. An option of the user, also in a file, could
+# override the variable. The command bench starts other servers, which must not inherit these jars.
+needs_class_path_option() {
+    case "$*" in *'.NamesrvCli bench'*) return 0 ;; esac
+    for option in $user_options; do
+        case ${option#[\"\']} in
+            -cp* | -classpath* | --class-path* | -Djava.class.path* | -XX:VMOptionsFile=* | @*) return 0 ;;
+        esac
+    done
+    return 1
+}
+
 # Checks whether the class data archive is complete and was made for these jars. The JVM crashes on a truncated archive, for
 # example after the disk was full. JDK 25 also accepts the archive of other jars, and then runs their classes.
 archive_fits() (
@@ -368,9 +380,15 @@ logging=logback.xml
 [ "$NAMESRV_LOG_FORMAT" = file ] || logging=logback-stdout.xml
 [ -z "${NAMESRV_ONE_SHOT-}" ] || logging=logback-none.xml
 
-# Each following line adds arguments at the front, so read the command line from the bottom up.
+# On the command line, the names of the jars would make a script that stops Prometheus by name stop this process too.
 class_path=$(class_path)
-set -- -cp "${class_path%:}" "$@"
+if needs_class_path_option "$@"; then
+    set -- -cp "${class_path%:}" "$@"
+else
+    export CLASSPATH="${class_path%:}"
+fi
+
+# Each following line adds arguments at the front, so read the command line from the bottom up.
 # Netty looks here before it copies its native library to /tmp. The user's path is appended, so that it cannot replace ours.
 library_path=$(jvm_property java.library.path)
 library_path=${library_path:-${LD_LIBRARY_PATH-}}

@@ -31,6 +31,21 @@ final class ProcessToolsIT {
     }
 
     @Test
+    void process_list_names_no_library() throws Exception {
+        Scripts scripts = new Scripts(home).with("CLASSPATH", ".:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            daemon.awaitStarted();
+            String pid = Long.toString(daemon.pid());
+
+            assertThat(scripts.run("ps", "-ww", "-o", "args=", "-p", pid).out())
+                    .contains("NamesrvStartup")
+                    .doesNotContain("prometheus", ".jar");
+            assertThat(scripts.run("jcmd", pid, "VM.system_properties").out().replace("\\:", ":"))
+                    .contains("/namesrv-server-", ".jar:.:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
+        }
+    }
+
+    @Test
     void busybox_shows_the_names_of_a_server_in_a_long_directory() throws Exception {
         Scripts scripts = new Scripts(home).useCopyAt(home.resolve("long name".repeat(10)));
         scripts.assumeCommandWorks("busybox", "ps");

@@ -57,6 +57,33 @@ final class ScriptJvmIT {
         return scripts.run("sh", "runserver.sh", JvmFlags.class.getName());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_OPT,          -cp /opt/other.jar",
+        "JAVA_OPT_EXT,      -classpath /opt/other.jar",
+        "JAVA_OPT_EXT,      -Djava.class.path=/opt/other.jar",
+        "JAVA_OPT_EXT,      @FILE",
+        "JAVA_OPT_EXT,      -XX:VMOptionsFile=FILE",
+        "JDK_JAVA_OPTIONS,  \"--class-path=/opt/other.jar\""
+    })
+    void class_path_in_the_options_does_not_hide_the_server(String variable, String options) throws Exception {
+        Path file = Files.writeString(home.resolve("options"), "-Djava.class.path=/opt/other.jar\n");
+        scripts.with(variable, options.replace("FILE", file.toString()));
+
+        assertThat(scripts.run("sh", "mqnamesrv", "-V").out()).startsWith("namesrv ");
+    }
+
+    @Test
+    void servers_that_the_benchmark_starts_inherit_only_the_class_path_of_the_user() throws Exception {
+        String jdk = FakeJdk.createIn(home);
+        Files.writeString(Path.of(jdk, "bin/java"), "#!/bin/sh\necho \"$CLASSPATH\"\n");
+
+        assertThat(scripts.with("JAVA_HOME", jdk)
+                        .run("sh", "mqnamesrv", "bench")
+                        .out())
+                .isEqualTo(testClasses() + "\n");
+    }
+
     @Test
     void runtime_of_the_distribution_has_priority_over_java_home() throws Exception {
         Path tree = scripts.useCopyAt(home.resolve("tree")).root();

@@ -44,7 +44,7 @@ final class WindowsScriptIT {
         windowsArguments = List.of(command.group(1).replace("^\n", "").split(" +"));
 
         Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
+        Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' -cp \"$CLASSPATH\" \"$@\"\n");
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
         ExitResult result = scripts.with("JAVA_HOME", home.resolve("jdk").toString())
                 .with("JAVA_OPT", "-Duser.home=" + home)

@@ -68,9 +68,8 @@ public final class TemporaryServer implements AutoCloseable {
                 "-Duser.home=" + home,
                 "-Dtls.config.file=conf/tls.properties",
                 "-Dlogback.configurationFile=conf/logback.xml",
-                "-cp",
-                classPath,
                 NamesrvStartup.class.getName());
+        builder.environment().put("CLASSPATH", classPath); // keeps the names of the jars out of the process list
         builder.environment()
                 .keySet()
                 .removeIf(name -> name.matches("(NAMESRV|ROCKETMQ|NOTIFY|WATCHDOG)_.*|.*JAVA_.*OPTIONS"));
