@@ -10,6 +10,7 @@ import io.namesrv.server.config.ConfigException;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.ConfigLoader;
 import io.namesrv.server.config.ConfigValidator;
+import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.TlsOptionsLoader;
@@ -140,8 +141,9 @@ public final class NamesrvStartup {
         arguments.warnings().forEach(log::warn);
         Optional<Path> file = arguments.configFile();
         try {
-            ConfigLoader loader = new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
-            LoadedConfig loaded = file.isPresent() ? loader.load(file.get()) : loader.load();
+            LoadedConfig loaded = file.isPresent()
+                    ? newLoader().load(file.get())
+                    : newLoader().load();
             PortCheck.alreadyRunning(loaded.config())
                     .ifPresent(message -> fail(new BindException(message), START_FAILED, List.of()));
             loaded.file().ifPresent(path -> console.print("load config properties file OK, " + path));
@@ -172,6 +174,19 @@ public final class NamesrvStartup {
         }
     }
 
+    private static ConfigLoader newLoader() {
+        return new ConfigLoader(ConfigLoader.systemProperties(), System.getenv());
+    }
+
+    /** A second server learns of the first when it locks its files. At its first start, it has loaded its settings by then. */
+    private void revertForeignChanges(DynamicConfig config) throws ConfigException {
+        Optional<String> foreign = config.foreignChanges();
+        if (foreign.isPresent()) {
+            log.warn("{}", foreign.get());
+            config.revertSavedChanges(newLoader().load().config()); // only servers without -c share saved changes
+        }
+    }
+
     /**
      * Prints why the server cannot start, and exits.
      *
@@ -189,7 +204,7 @@ public final class NamesrvStartup {
     }
 
     private void run(LoadedConfig loaded, TlsOptions tlsOptions, ReloadingSslContexts tls, SerializeType serializeType)
-            throws IOException, InterruptedException {
+            throws ConfigException, IOException, InterruptedException {
         long startNanos = System.nanoTime();
         log.info("{} home={}", BuildInfo.describe(), loaded.config().get(ConfigKeys.ROCKETMQ_HOME));
         loaded.configValues().changed().forEach(line -> log.info("setting {}", line));
@@ -197,6 +212,7 @@ public final class NamesrvStartup {
 
         NamesrvController controller =
                 new NamesrvController(loaded, tls, MonotonicClock.system(), serializeType, ProcessExit::halt);
+        revertForeignChanges(controller.context.dynamicConfig());
         controller.keepEvents();
         Duration stopLimit =
                 NamesrvController.TOTAL_STOP_LIMIT.plus(loaded.config().shutdownWait());

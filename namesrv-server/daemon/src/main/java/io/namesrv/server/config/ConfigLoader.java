@@ -276,6 +276,16 @@ public final class ConfigLoader {
     }
 
     private void readSavedChanges(Path file, boolean repairs) throws ConfigException {
+        Optional<String> foreign = new SavedSettingsOwnership(
+                        file,
+                        parse(ConfigKeys.CONFIG_STORE_PATH).source(),
+                        parse(ConfigKeys.BIND_ADDRESS).value(),
+                        parse(ConfigKeys.LISTEN_PORT).value())
+                .whyForeign();
+        if (foreign.isPresent()) {
+            problems.warning(foreign.get());
+            return;
+        }
         Set<String> blackList = parse(ConfigKeys.CONFIG_BLACK_LIST).value();
         List<PropertiesEditor.Entry> entries =
                 PropertiesFile.readSaved(file, repairs, problems).entries();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,6 +45,7 @@ public final class DynamicConfig implements AutoCloseable {
     }
 
     private final DataFileLock lock;
+    private final SavedSettingsOwnership ownership;
     private final Path file;
     private final NamesrvConfig startupValues;
     private final Listeners<Listener> listeners = new Listeners<>();
@@ -54,6 +56,34 @@ public final class DynamicConfig implements AutoCloseable {
         this.startupValues = loaded.config();
         this.file = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
         this.lock = DataFileLock.ofUnlocked(file, "configStorePath", "settings cannot be changed");
+        this.ownership = new SavedSettingsOwnership(
+                file,
+                startupValues.source(ConfigKeys.CONFIG_STORE_PATH),
+                startupValues.get(ConfigKeys.BIND_ADDRESS),
+                startupValues.get(ConfigKeys.LISTEN_PORT));
+    }
+
+    /** Records that another running server has the same home directory. Later loads ignore its saved changes. */
+    public void markAsSecondServer() {
+        ownership.markAsSecond();
+    }
+
+    /** Returns why the saved changes are those of another server; empty if they are not, or if none is in effect. */
+    public Optional<String> foreignChanges() {
+        return savedKeys().isEmpty() ? Optional.empty() : ownership.whyForeign();
+    }
+
+    /** Replaces the values of the saved changes with those of {@code reloaded}. Writes no file. */
+    public synchronized void revertSavedChanges(NamesrvConfig reloaded) {
+        Map<String, ConfigValue<?>> changes = new HashMap<>();
+        savedKeys().forEach(key -> changes.put(key.name(), reloaded.setting(key.name())));
+        publish(current.with(changes));
+    }
+
+    private List<ConfigKey<?>> savedKeys() {
+        return ConfigKeys.ALL.stream()
+                .filter(key -> current.source(key).kind() == ConfigSource.Kind.SAVED)
+                .toList();
     }
 
     public void addListener(Listener listener) {
@@ -141,6 +171,10 @@ public final class DynamicConfig implements AutoCloseable {
     }
 
     private SortedMap<String, String> apply(Map<String, ConfigValue<?>> changes) throws ConfigException {
+        Optional<String> foreign = ownership.whyForeign();
+        if (foreign.isPresent()) {
+            throw new ConfigException("the settings could not be saved, nothing was changed: " + foreign.get());
+        }
         NamesrvConfig next = current.with(changes);
         SortedMap<String, String> texts = new TreeMap<>();
         changes.forEach((name, setting) -> texts.put(name, setting.text()));
@@ -150,10 +184,15 @@ public final class DynamicConfig implements AutoCloseable {
         } catch (IOException e) {
             throw new ConfigException("the settings could not be saved, nothing was changed: " + e.getMessage(), e);
         }
+        ownership.claim();
+        publish(next);
+        return texts;
+    }
+
+    private void publish(NamesrvConfig next) {
         NamesrvConfig previous = current();
         current = next;
         listeners.forEach(listener -> listener.changed(previous, next));
-        return texts;
     }
 
     /** Releases the lock on the file with the saved changes. */

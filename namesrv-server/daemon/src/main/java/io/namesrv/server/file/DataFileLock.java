@@ -84,11 +84,13 @@ public final class DataFileLock implements AutoCloseable {
             }
             failure = Optional.empty();
         } catch (IOException e) {
+            if (failure.isEmpty()) {
+                log.warn(
+                        "cannot create lock file, other name servers with the same files are not detected file={} reason={}",
+                        file,
+                        FileOperations.reason(e));
+            }
             failure = Optional.of("cannot write next to " + file + ": " + FileOperations.reason(e));
-            log.warn(
-                    "cannot create lock file, other name servers with the same files are not detected file={} reason={}",
-                    file,
-                    FileOperations.reason(e));
         }
     }
 

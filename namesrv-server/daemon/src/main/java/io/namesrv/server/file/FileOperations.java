@@ -130,6 +130,14 @@ public final class FileOperations {
         }
     }
 
+    /** Creates an empty file that survives a power failure, if it does not exist. */
+    public static void createMark(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            createIfMissing(file);
+            syncDirectory(directory(file));
+        }
+    }
+
     /**
      * Sets the owner of a new file or directory to the owner of its parent directory. That user then still has access
      * after the server has run as root.

@@ -7,11 +7,14 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.process.BuildInfo;
+import io.namesrv.server.process.HostName;
 import io.namesrv.server.route.kv.KVConfigFile;
 import io.namesrv.server.route.kv.KeyTimesFile;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.namesrv.server.route.snapshot.SnapshotOwnership;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
@@ -51,9 +54,14 @@ public record PersistentState(
                 "settings and key/value settings cannot be changed");
         lifecycle.add("data file lock", dataFileLock);
         lifecycle.add("settings file lock", context.dynamicConfig());
-        RouteSnapshotManager snapshots = snapshots(context, routes);
+        SnapshotOwnership ownership = lockSnapshot(config);
+        RouteSnapshotManager snapshots = snapshots(context, routes, ownership);
         lifecycle.add("route snapshot lock", snapshots.lock());
-        DataFileLock.warn(List.of(dataFileLock, snapshots.lock()));
+        List<DataFileLock> locks = List.of(dataFileLock, snapshots.lock());
+        DataFileLock.warn(locks);
+        if (locks.stream().anyMatch(lock -> lock.whyReadOnly().isPresent()) && !ownership.isOwner()) {
+            context.dynamicConfig().markAsSecondServer();
+        }
         ExecutorService fileWriter = Executors.newSingleThreadExecutor(new DefaultThreadFactory("namesrv-files", true));
         new AtomicFile(config.get(ConfigKeys.CONFIG_STORE_PATH)).completePendingWrite();
         KVConfigFile file = new KVConfigFile(config.get(ConfigKeys.KV_CONFIG_PATH), dataFileLock);
@@ -71,7 +79,20 @@ public record PersistentState(
         return new PersistentState(routes, snapshots, kvConfig, keyTimes, dataFileLock, fileWriter);
     }
 
-    private static RouteSnapshotManager snapshots(ServerContext context, RouteInfoManager routes) {
+    private static SnapshotOwnership lockSnapshot(NamesrvConfig config) {
+        Path directory = config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR);
+        DataFileLock lock = config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE)
+                ? DataFileLock.tryLock(
+                        directory.resolve("routes"), "routeSnapshotDir", "route snapshots are neither read nor written")
+                : DataFileLock.none();
+        // Machines and containers that share a volume can differ only in their host name.
+        String server = HostName.find().orElse("") + "/" + config.get(ConfigKeys.BIND_ADDRESS) + ":"
+                + config.get(ConfigKeys.LISTEN_PORT);
+        return new SnapshotOwnership(directory, server, lock);
+    }
+
+    private static RouteSnapshotManager snapshots(
+            ServerContext context, RouteInfoManager routes, SnapshotOwnership ownership) {
         NamesrvConfig config = context.config();
         RouteSnapshotManager.Settings settings = new RouteSnapshotManager.Settings(
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE),
@@ -79,13 +100,7 @@ public record PersistentState(
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_FULL_INTERVAL_MINUTES),
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_CHANGE_THRESHOLD),
                 config.get(ConfigKeys.ROUTE_SNAPSHOT_MAX_AGE_MINUTES));
-        DataFileLock lock = settings.enable()
-                ? DataFileLock.tryLock(
-                        settings.directory().resolve("routes"),
-                        "routeSnapshotDir",
-                        "route snapshots are neither read nor written")
-                : DataFileLock.none();
         return new RouteSnapshotManager(
-                settings, routes, lock, context.clocks(), BuildInfo.describe(), context.eventLog());
+                settings, routes, ownership, context.clocks(), BuildInfo.describe(), context.eventLog());
     }
 }

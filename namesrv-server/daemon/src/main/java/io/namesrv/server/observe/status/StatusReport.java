@@ -14,13 +14,12 @@ import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.logging.LoggingBackend;
 import io.namesrv.server.process.BuildInfo;
+import io.namesrv.server.process.HostName;
 import io.namesrv.server.process.MemoryMonitor;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.util.Version;
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,7 +27,6 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,7 +106,9 @@ public final class StatusReport {
     private final Clock clock;
     private final Instant startedAt;
     private final long startedNanos = System.nanoTime();
-    private final Optional<String> host = Optional.ofNullable(host());
+
+    /** The console shows this name, because the address of a tunnel or proxy does not identify the server. */
+    private final Optional<String> host = HostName.find();
 
     public StatusReport(
             NamesrvConfig config,
@@ -147,19 +147,6 @@ public final class StatusReport {
 
     private long uptimeMillis() {
         return Duration.ofNanos(System.nanoTime() - startedNanos).toMillis();
-    }
-
-    /**
-     * Returns the host name of this machine, or null if a network lookup would be needed to find it. The console shows
-     * this name, because users who connect through a tunnel or a proxy cannot identify the server by the address in the
-     * browser.
-     */
-    private static @Nullable String host() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException ignored) {
-            return System.getenv().getOrDefault("COMPUTERNAME", System.getenv("HOSTNAME"));
-        }
     }
 
     public Status status() {

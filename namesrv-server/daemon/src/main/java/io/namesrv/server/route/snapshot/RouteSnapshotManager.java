@@ -1,6 +1,5 @@
 package io.namesrv.server.route.snapshot;
 
-import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.Plurals;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
@@ -49,11 +48,11 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     private final Settings settings;
     private final RouteInfoManager routes;
     private final DataFileLock lock;
-    private final MonotonicClock monotonicClock;
+    private final SnapshotOwnership ownership;
+    private final ServerClocks clocks;
     private final String version;
     private final EventLog eventLog;
     private volatile @Nullable SnapshotWriter writer;
-    private final Clock clock;
     private final SnapshotLoader loader;
     private final SnapshotWriteStatus status;
 
@@ -67,22 +66,21 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     /**
      * Creates a manager. The manager writes nothing until {@link #startRecording} is called.
      *
-     * @param lock the lock of the snapshot directory; if another process holds it, no snapshot is read or written
      * @param version the version of this server, which is written to the files for information
      */
     public RouteSnapshotManager(
             Settings settings,
             RouteInfoManager routes,
-            DataFileLock lock,
+            SnapshotOwnership ownership,
             ServerClocks clocks,
             String version,
             EventLog eventLog) {
-        this.clock = clocks.wall();
-
+        Clock clock = clocks.wall();
         this.settings = settings;
         this.routes = routes;
-        this.lock = lock;
-        this.monotonicClock = clocks.brokers();
+        this.lock = ownership.lock();
+        this.ownership = ownership;
+        this.clocks = clocks;
         this.version = version;
         this.eventLog = eventLog;
         this.loader = new SnapshotLoader(
@@ -100,6 +98,13 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      */
     public boolean load(Duration brokerExpiredTime) {
         if (!isUsable()) {
+            return false;
+        }
+        if (ownership.isForeign()) {
+            log.warn(
+                    "route snapshot is from another name server, not loaded, give each server its own home directory dir={} owner={}",
+                    settings.directory(),
+                    ownership.owner());
             return false;
         }
         loading = true;
@@ -140,7 +145,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     public void startRecording() {
         if (isUsable()) {
             routes.collectChanges(SnapshotWriter.CHANGES_MAX);
-            writer = new SnapshotWriter(routes, settings, version, loader, monotonicClock, clock, status);
+            writer = new SnapshotWriter(routes, settings, version, loader, ownership, clocks, status);
         }
     }
 
@@ -162,6 +167,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     @Override
     public void run() {
         newEdits.set(0);
+        ownership.markIfSecond(routes.sizes().brokers() > 0);
         SnapshotWriter current = writer;
         if (current != null) {
             current.run();
@@ -203,6 +209,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      */
     public void markServing() {
         serving = true;
+        ownership.markIfSecond(false);
     }
 
     /** Returns the lock of the snapshot directory. */

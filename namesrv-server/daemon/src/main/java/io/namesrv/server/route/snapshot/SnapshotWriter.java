@@ -6,6 +6,7 @@ import io.namesrv.core.data.RouteChangeBatch;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager.Settings;
 import io.namesrv.server.route.snapshot.SnapshotWriteStatus.Kind;
 import java.io.IOException;
@@ -68,6 +69,7 @@ final class SnapshotWriter implements Runnable {
 
     private final RouteInfoManager routes;
     private final SnapshotDirectory directory;
+    private final SnapshotOwnership ownership;
     private final Settings settings;
     private final String version;
     private final List<Long> retained;
@@ -108,8 +110,8 @@ final class SnapshotWriter implements Runnable {
             Settings settings,
             String version,
             SnapshotLoader loader,
-            MonotonicClock monotonicClock,
-            Clock clock,
+            SnapshotOwnership ownership,
+            ServerClocks clocks,
             SnapshotWriteStatus status) {
         this.routes = routes;
         this.directory = new SnapshotDirectory(settings.directory());
@@ -120,8 +122,9 @@ final class SnapshotWriter implements Runnable {
         // Only in an empty directory can changes be logged before the first full snapshot.
         this.changedSinceFull = !directory.isEmpty();
         this.changeLog = new ChangeLogFile(directory.inc(seq), new SnapshotChangeLog(0), changedSinceFull);
-        this.monotonicClock = monotonicClock;
-        this.clock = clock;
+        this.monotonicClock = clocks.brokers();
+        this.clock = clocks.wall();
+        this.ownership = ownership;
         this.status = status;
         long now = monotonicClock.millis();
         this.lastAppendAt = now;
@@ -139,11 +142,12 @@ final class SnapshotWriter implements Runnable {
         if (now - retryAt < 0) {
             return;
         }
-        Kind kind = Kind.CHANGES;
+        Kind kind = hasChanges() ? Kind.CHANGES : Kind.ALIVE;
         try {
-            if (now - nextStampAt >= 0 || hasChanges()) {
+            if (now - nextStampAt >= 0 || hasChanges() || isFullDue(now)) {
                 checkFiles();
             }
+            kind = Kind.CHANGES;
             if (hasChanges()) {
                 append();
             }
@@ -219,8 +223,9 @@ final class SnapshotWriter implements Runnable {
                         || now - lastFullAt >= settings.fullInterval().toMillis());
     }
 
-    /** Causes a full snapshot if somebody has deleted or truncated the current files. */
+    /** Claims the directory, and causes a full snapshot if somebody has deleted or truncated the current files. */
     private void checkFiles() throws IOException {
+        ownership.claim();
         if (!changeLog.isOutdated() && (changeLog.isDamaged() || ChangeLogFile.size(directory.full(seq)) < fullBytes)) {
             log.warn("route snapshot was deleted or truncated, writing a new one dir={}", directory.path());
             invalidateCurrentSnapshot();

@@ -48,7 +48,7 @@ final class SnapshotInspectorTest {
         RouteSnapshotManager snapshots = new RouteSnapshotManager(
                 new RouteSnapshotManager.Settings(true, directory.path(), HOUR, 100, HOUR),
                 routes,
-                DataFileLock.none(),
+                new SnapshotOwnership(directory.path(), "ns1", DataFileLock.none()),
                 ServerClocks.withSystemTime(() -> 0),
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));

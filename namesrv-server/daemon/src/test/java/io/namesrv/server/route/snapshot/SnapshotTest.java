@@ -22,8 +22,10 @@ import io.namesrv.core.testing.HasLongRun;
 import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.DiskJournal;
 import io.namesrv.server.file.FaultyFileSystem;
+import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,7 +94,10 @@ final class SnapshotTest {
     private SnapshotWriter newWriter(SnapshotLoader loader) {
         Path path = FaultyFileSystem.wrap(directory().path(), disk);
         var settings = new RouteSnapshotManager.Settings(true, path, Duration.ofMinutes(10), 100, MAX_AGE);
-        return new SnapshotWriter(routes, settings, "test", loader, () -> millis, clock(NOW), status);
+        // Another directory, because these tests list the files of the snapshot.
+        var ownership = new SnapshotOwnership(home.resolve("ownership"), "ns1", DataFileLock.none());
+        return new SnapshotWriter(
+                routes, settings, "test", loader, ownership, ServerClocks.of(clock(NOW), () -> millis), status);
     }
 
     private SnapshotLoader newLoader() {

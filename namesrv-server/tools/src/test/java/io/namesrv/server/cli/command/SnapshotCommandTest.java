@@ -10,6 +10,7 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.namesrv.server.route.snapshot.SnapshotOwnership;
 import io.namesrv.server.support.SampleRegistration;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class SnapshotCommandTest {
         RouteSnapshotManager snapshots = new RouteSnapshotManager(
                 new RouteSnapshotManager.Settings(true, directory, hour, 100, hour),
                 routes,
-                DataFileLock.none(),
+                new SnapshotOwnership(directory, "ns1", DataFileLock.none()),
                 ServerClocks.withSystemTime(() -> 0),
                 "namesrv 1.2.3",
                 new EventLog(16, Clock.systemUTC()));

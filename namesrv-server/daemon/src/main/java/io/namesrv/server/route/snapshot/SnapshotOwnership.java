@@ -1,0 +1,107 @@
+package io.namesrv.server.route.snapshot;
+
+import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.file.FileOwnership;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a server from loading the routes of another cluster. Servers of one user share the snapshot directory by
+ * default, and the first to start gets its lock.
+ *
+ * <p>A server with a new name normally loads the snapshot, because it is the same server with another port, address or
+ * host name. The snapshot is <em>foreign</em> in two cases:
+ *
+ * <ul>
+ *   <li>This server is marked as a second server, because it has run while another one had the lock.
+ *   <li>The file {@code routes.shared} exists, because a second server has had brokers or has taken over the directory.
+ *       A new name can then belong to either server. A second start by mistake does not create this file.
+ * </ul>
+ */
+public final class SnapshotOwnership {
+    private static final Logger log = LoggerFactory.getLogger(SnapshotOwnership.class);
+
+    private final Path directory;
+    private final Path sharedMark;
+    private final FileOwnership ownership;
+    private final DataFileLock lock;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    /**
+     * Creates the view of one server.
+     *
+     * @param server a name that distinguishes this server from all that can run at the same time
+     * @param lock the lock of the directory; if another process holds it, no snapshot is read or written
+     */
+    public SnapshotOwnership(Path directory, String server, DataFileLock lock) {
+        this.directory = directory;
+        this.sharedMark = directory.resolve("routes.shared");
+        this.ownership = new FileOwnership(directory.resolve("routes"), server);
+        this.lock = lock;
+    }
+
+    DataFileLock lock() {
+        return lock;
+    }
+
+    /** Returns whether the snapshot was written under the name of this server. */
+    public boolean isOwner() {
+        return ownership.isOwner();
+    }
+
+    String owner() {
+        return ownership.owner().orElse("unknown");
+    }
+
+    /** Returns whether the snapshot can contain the routes of another server. */
+    boolean isForeign() {
+        return ownership.isMarkedAsSecond() ? !isOwner() : Files.exists(sharedMark) && ownership.hasOtherOwner();
+    }
+
+    /**
+     * Makes this server the owner. Must be called before each write. A foreign snapshot is deleted first, so that neither a
+     * crash nor the fallback to an older file can make it the snapshot of this server.
+     */
+    void claim() throws IOException {
+        if (isOwner()) {
+            return;
+        }
+        lock.requireWritable(); // if the directory was deleted, another server can have locked the new one
+        if (isForeign()) {
+            new SnapshotDirectory(directory).deleteOlderThan(Long.MAX_VALUE, List.of());
+            FileOperations.syncDirectory(directory);
+            FileOperations.createMark(sharedMark);
+        }
+        ownership.claim();
+    }
+
+    /**
+     * Leaves the marks if another server has the lock. Call this method regularly while the port is open. A lock under the
+     * name of this server needs no mark, because it is that of its previous process, which was still stopping.
+     */
+    void markIfSecond(boolean hasBrokers) {
+        if (lock.whyReadOnly().isEmpty() || isOwner()) {
+            return;
+        }
+        try {
+            ownership.markAsSecond();
+            if (hasBrokers && ownership.hasOtherOwner()) {
+                FileOperations.createMark(sharedMark);
+            }
+        } catch (IOException e) {
+            if (!warned.getAndSet(true)) {
+                log.warn(
+                        "cannot mark shared route snapshot, a restart can load the routes of another name server"
+                                + " dir={} reason={}",
+                        directory,
+                        FileOperations.reason(e));
+            }
+        }
+    }
+}
