@@ -48,6 +48,8 @@ class ChineseDocsTest {
                         "operate.md",
                         "upgrade.md",
                         "failures.md",
+                        "checks.md",
+                        "commands.md",
                         "troubleshooting.md",
                         "security.md");
     }
