@@ -386,6 +386,9 @@ if needs_class_path_option "$@"; then
     set -- -cp "${class_path%:}" "$@"
 else
     export CLASSPATH="${class_path%:}"
+    # Scripts can still find the process, and its version, by the name of our own jar.
+    server_jar=${class_path#*"$lib/namesrv-server-"}
+    set -- -Dio.namesrv.jar="$lib/namesrv-server-${server_jar%%:*}" "$@"
 fi
 
 # Each following line adds arguments at the front, so read the command line from the bottom up.

@@ -38,8 +38,9 @@ final class ProcessToolsIT {
             String pid = Long.toString(daemon.pid());
 
             assertThat(scripts.run("ps", "-ww", "-o", "args=", "-p", pid).out())
-                    .contains("NamesrvStartup")
-                    .doesNotContain("prometheus", ".jar");
+                    .containsPattern("/lib/namesrv-server-[^/ ]+\\.jar ")
+                    .containsOnlyOnce(".jar")
+                    .doesNotContain("prometheus");
             assertThat(scripts.run("jcmd", pid, "VM.system_properties").out().replace("\\:", ":"))
                     .contains("/namesrv-server-", ".jar:.:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
         }
