@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
  * wrong cluster. Servers of one user that start without {@code -c} share the default {@code configStorePath}. A path that
  * the operator has chosen has no owner.
  *
- * <p>Nobody sends lost settings again, so a server ignores the file only if it has itself run as a second server. The
- * name of a server omits the host name, because a new container can overlap with the one that it replaces.
+ * <p>Nobody sends lost settings again, so a server ignores the file only if it or the writer has run as a second
+ * server. The name of a server omits the host name, because a new container can overlap with
+ * the one that it replaces.
  */
 final class SavedSettingsOwnership {
     private static final Logger log = LoggerFactory.getLogger(SavedSettingsOwnership.class);
@@ -32,12 +33,13 @@ final class SavedSettingsOwnership {
 
     /** Returns why this server must neither read nor write the file, and how to change this; empty if it may. */
     Optional<String> whyForeign() {
-        if (!isDefaultPath || !ownership.isMarkedAsSecond() || !ownership.hasOtherOwner() || !Files.exists(file)) {
+        if (!isDefaultPath || !Files.exists(file)) {
             return Optional.empty();
         }
         return ownership
-                .owner()
-                .map(owner -> file + " is not used, because the name server at " + owner + " has saved it (set"
+                .otherOwner()
+                .filter(owner -> owner.isMarkedAsSecond() || ownership.isMarkedAsSecond())
+                .map(owner -> file + " is not used, because the name server at " + owner.server() + " has saved it (set"
                         + " configStorePath to another path; to use the file, delete " + ownership.ownerFile()
                         + " and restart this server)");
     }

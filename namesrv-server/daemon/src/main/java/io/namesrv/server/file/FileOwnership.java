@@ -48,11 +48,6 @@ public final class FileOwnership {
         return owner().filter(server::equals).isPresent();
     }
 
-    /** Returns whether the last writer is recorded, and had another name. */
-    public boolean hasOtherOwner() {
-        return owner().filter(owner -> !owner.equals(server)).isPresent();
-    }
-
     /** Records this server as the last writer. The caller must hold the lock of the data file. */
     public void claim() throws IOException {
         AtomicFile.forNewFile(ownerFile()).write((server + "\n").getBytes(UTF_8));
@@ -65,6 +60,15 @@ public final class FileOwnership {
 
     public boolean isMarkedAsSecond() {
         return Files.exists(secondMark());
+    }
+
+    /** Returns the view of the last writer; empty if it is not recorded, or had the name of this server. */
+    public Optional<FileOwnership> otherOwner() {
+        return owner().filter(owner -> !owner.equals(server)).map(owner -> new FileOwnership(file, owner));
+    }
+
+    public String server() {
+        return server;
     }
 
     private Path secondMark() {

@@ -59,7 +59,7 @@ public record PersistentState(
         lifecycle.add("route snapshot lock", snapshots.lock());
         List<DataFileLock> locks = List.of(dataFileLock, snapshots.lock());
         DataFileLock.warn(locks);
-        if (locks.stream().anyMatch(lock -> lock.whyReadOnly().isPresent()) && !ownership.isOwner()) {
+        if (locks.stream().anyMatch(lock -> lock.whyReadOnly().isPresent()) && !ownership.isLockedByPredecessor()) {
             context.dynamicConfig().markAsSecondServer();
         }
         ExecutorService fileWriter = Executors.newSingleThreadExecutor(new DefaultThreadFactory("namesrv-files", true));

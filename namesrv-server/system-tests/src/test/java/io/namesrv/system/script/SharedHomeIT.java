@@ -117,6 +117,9 @@ final class SharedHomeIT {
                 assertThat(test.err()).contains(reason);
             }
         }
+        assertThat(on(FreePorts.forServer()).run("sh", "mqnamesrv", "-p").out())
+                .as("with a new port")
+                .contains(LIVE_LIST);
         try (DaemonProcess test = start(testPort);
                 DaemonProcess live = startAfter(test, livePort)) {
             assertThat(request(test, SETTINGS).body().lines()).contains("nsaddrList=");
@@ -126,8 +129,9 @@ final class SharedHomeIT {
             assertThat(request(live, SETTINGS).body().lines()).contains(LIVE_LIST);
         }
         assertThat(on(FreePorts.forServer()).run("sh", "mqnamesrv", "-p").out())
-                .as("with a new port")
-                .contains(LIVE_LIST);
+                .as("a third server")
+                .contains("nsaddrList=")
+                .doesNotContain(LIVE_LIST);
 
         Files.delete(home.resolve("namesrv/namesrv.properties.owner"));
         assertThat(on(testPort).run("sh", "mqnamesrv", "-p").out())

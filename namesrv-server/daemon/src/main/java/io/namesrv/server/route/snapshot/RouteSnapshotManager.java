@@ -1,6 +1,7 @@
 package io.namesrv.server.route.snapshot;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteSnapshot;
@@ -149,6 +150,10 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         }
     }
 
+    private boolean hasOwnBrokers() {
+        return routes.brokers().stream().anyMatch(BrokerLiveInfo::hasRegisteredHere);
+    }
+
     private boolean isUsable() {
         return settings.enable() && lock.whyReadOnly().isEmpty();
     }
@@ -167,7 +172,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
     @Override
     public void run() {
         newEdits.set(0);
-        ownership.markIfSecond(routes.sizes().brokers() > 0);
+        ownership.markIfSecond(this::hasOwnBrokers);
         SnapshotWriter current = writer;
         if (current != null) {
             current.run();
@@ -209,7 +214,7 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      */
     public void markServing() {
         serving = true;
-        ownership.markIfSecond(false);
+        ownership.markIfSecond(this::hasOwnBrokers);
     }
 
     /** Returns the lock of the snapshot directory. */

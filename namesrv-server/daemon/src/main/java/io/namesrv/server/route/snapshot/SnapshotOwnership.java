@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,9 +21,11 @@ import org.slf4j.LoggerFactory;
  * host name. The snapshot is <em>foreign</em> in two cases:
  *
  * <ul>
- *   <li>This server is marked as a second server, because it has run while another one had the lock.
- *   <li>The file {@code routes.shared} exists, because a second server has had brokers or has taken over the directory.
- *       A new name can then belong to either server. A second start by mistake does not create this file.
+ *   <li>This server is marked as a second server, because it has run while another one had the lock, or has lost the
+ *       directory to such a server.
+ *   <li>The file {@code routes.shared} exists, because brokers have registered at a second server with another port or
+ *       address. A new name can then belong to either server. Neither a second start by mistake nor a container that
+ *       overlaps with the one that it replaces creates this file.
  * </ul>
  */
 public final class SnapshotOwnership {
@@ -36,7 +40,7 @@ public final class SnapshotOwnership {
     /**
      * Creates the view of one server.
      *
-     * @param server a name that distinguishes this server from all that can run at the same time
+     * @param server the name of this server, as {@code HOST/ADDRESS:PORT}
      * @param lock the lock of the directory; if another process holds it, no snapshot is read or written
      */
     public SnapshotOwnership(Path directory, String server, DataFileLock lock) {
@@ -50,8 +54,12 @@ public final class SnapshotOwnership {
         return lock;
     }
 
-    /** Returns whether the snapshot was written under the name of this server. */
-    public boolean isOwner() {
+    /** Returns whether the previous process of this server had the lock at the start, because it was still stopping. */
+    public boolean isLockedByPredecessor() {
+        return lock.whyReadOnly().isPresent() && isOwner();
+    }
+
+    private boolean isOwner() {
         return ownership.isOwner();
     }
 
@@ -61,7 +69,9 @@ public final class SnapshotOwnership {
 
     /** Returns whether the snapshot can contain the routes of another server. */
     boolean isForeign() {
-        return ownership.isMarkedAsSecond() ? !isOwner() : Files.exists(sharedMark) && ownership.hasOtherOwner();
+        return ownership.isMarkedAsSecond()
+                ? !isOwner()
+                : Files.exists(sharedMark) && ownership.otherOwner().isPresent();
     }
 
     /**
@@ -76,22 +86,24 @@ public final class SnapshotOwnership {
         if (isForeign()) {
             new SnapshotDirectory(directory).deleteOlderThan(Long.MAX_VALUE, List.of());
             FileOperations.syncDirectory(directory);
-            FileOperations.createMark(sharedMark);
+            Optional<FileOwnership> previous = ownership.otherOwner();
+            if (previous.isPresent()) {
+                previous.get().markAsSecond();
+            } else {
+                FileOperations.createMark(sharedMark); // the previous owner can have any name
+            }
         }
         ownership.claim();
     }
 
-    /**
-     * Leaves the marks if another server has the lock. Call this method regularly while the port is open. A lock under the
-     * name of this server needs no mark, because it is that of its previous process, which was still stopping.
-     */
-    void markIfSecond(boolean hasBrokers) {
-        if (lock.whyReadOnly().isEmpty() || isOwner()) {
+    /** Leaves the marks if another server has the lock. Call this method regularly while the port is open. */
+    void markIfSecond(BooleanSupplier hasOwnBrokers) {
+        if (lock.whyReadOnly().isEmpty() || isLockedByPredecessor()) {
             return;
         }
         try {
             ownership.markAsSecond();
-            if (hasBrokers && ownership.hasOtherOwner()) {
+            if (!Files.exists(sharedMark) && ownerHasOtherAddress() && hasOwnBrokers.getAsBoolean()) {
                 FileOperations.createMark(sharedMark);
             }
         } catch (IOException e) {
@@ -103,5 +115,10 @@ public final class SnapshotOwnership {
                         FileOperations.reason(e));
             }
         }
+    }
+
+    private boolean ownerHasOtherAddress() {
+        String address = ownership.server().substring(ownership.server().indexOf('/') + 1);
+        return ownership.owner().filter(owner -> !owner.endsWith("/" + address)).isPresent();
     }
 }

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.NamesrvController;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.process.HostName;
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -81,6 +83,20 @@ final class SharedSnapshotDaemonTest {
 
         assertThat(groupsAfterRestartOn(newPort)).containsExactly("b1");
         assertThat(groupsAfterRestartOn(firstPort)).containsExactly("b1");
+    }
+
+    @Test
+    void container_that_overlaps_with_its_predecessor_does_not_mark_the_directory_as_shared() throws Exception {
+        daemon.stop();
+        assertThat(file("routes.owner")).hasContent(HostName.find().orElse("") + "/127.0.0.1:" + firstPort);
+        Files.writeString(file("routes.owner"), "previous-container/127.0.0.1:" + firstPort + "\n");
+        try (NamesrvController previous = daemon.newController();
+                ManualJobs jobs = new ManualJobs(daemon.with("listenPort", previous.port()))) {
+            daemon.register(numbered(1));
+            jobs.run("route snapshot", RouteSnapshotManager.WRITE_INTERVAL);
+        }
+
+        assertThat(groupsAfterRestartOn(newPort)).containsExactly("b1");
     }
 
     @Test
