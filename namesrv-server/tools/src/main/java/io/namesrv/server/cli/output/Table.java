@@ -2,6 +2,7 @@ package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,9 @@ import java.util.stream.Stream;
 public final class Table {
     private static final String GAP = "  ";
     private static final int WRAPPED_WIDTH_MIN = 10;
+
+    /** The last column reserves space for a word such as an address, but not for a long path. */
+    private static final int WORD_WIDTH_MAX = 24;
 
     private final List<StyledText> head = new ArrayList<>();
     private final List<Boolean> rightAligned = new ArrayList<>();
@@ -67,12 +71,8 @@ public final class Table {
         measure(head, widths);
         rows.forEach(row -> measure(row, widths));
         List<Integer> columns = selectColumns(widths, terminal.width());
-        List<Integer> leading = columns.subList(0, columns.size() - 1);
-        if (!rows.isEmpty()
-                && widthOf(leading, widths) + WRAPPED_WIDTH_MIN > terminal.width()
-                && widthOf(columns, widths) - GAP.length() > terminal.width()) {
-            // A few long cells, such as paths, must not make all rows too wide.
-            leading.forEach(column -> widths[column] = usualWidth(column));
+        if (!rows.isEmpty() && widthOf(columns, widths) - GAP.length() > terminal.width()) {
+            narrow(columns, widths, terminal.width());
         }
         if (head.get(0).width() > 0) {
             print(terminal, head, columns, widths);
@@ -100,11 +100,42 @@ public final class Table {
         return columns.stream().sorted().toList();
     }
 
-    /** Returns the width that the name of a column and four of five cells need. */
+    /**
+     * Narrows columns, so that a few long cells, such as paths, do not make all rows too wide. A cell that exceeds its
+     * column shifts the rest of its row, so only the excess is removed, first from the most uneven column.
+     */
+    private void narrow(List<Integer> columns, int[] widths, int limit) {
+        int last = columns.get(columns.size() - 1);
+        List<Integer> leading = new ArrayList<>(columns.subList(0, columns.size() - 1));
+        int available = limit - Math.min(widths[last], wrappedWidth(last));
+        leading.sort(Comparator.comparingInt(column -> usualWidth(column) - widths[column]));
+        for (int column : leading) {
+            int excess = widthOf(leading, widths) - available;
+            if (excess > 0) {
+                int maximum = widths[column] - excess;
+                widths[column] =
+                        cellWidths(column).filter(width -> width <= maximum).reduce(usualWidth(column), Math::max);
+            }
+        }
+    }
+
+    /** Returns the width that a column needs if its cells are wrapped. */
+    private int wrappedWidth(int column) {
+        return rows.stream()
+                .flatMap(row -> Stream.of(row.get(column).text().split(" ", -1)))
+                .mapToInt(TerminalText::width)
+                .filter(width -> width <= WORD_WIDTH_MAX)
+                .reduce(WRAPPED_WIDTH_MIN, Math::max);
+    }
+
+    /** Returns the width that the name of a column and at least half of its cells need. */
     private int usualWidth(int column) {
-        int[] sorted =
-                rows.stream().mapToInt(row -> row.get(column).width()).sorted().toArray();
-        return Math.max(head.get(column).width(), sorted[sorted.length * 4 / 5]);
+        int[] sorted = cellWidths(column).sorted().toArray();
+        return Math.max(head.get(column).width(), sorted[(sorted.length - 1) / 2]);
+    }
+
+    private IntStream cellWidths(int column) {
+        return rows.stream().mapToInt(row -> row.get(column).width());
     }
 
     /** Returns the width of some columns, with a gap after each. */

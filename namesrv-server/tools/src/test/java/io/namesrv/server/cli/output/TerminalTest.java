@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests colours, escaping and the alignment of tables. */
 final class TerminalTest {
@@ -133,6 +135,32 @@ final class TerminalTest {
                 NAME      ID  TLS  ZONE  DETAIL
                 订单订单  1   -    east  is at 10.0.0.1:10911
                 """.repeat(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void long_cell_shifts_only_its_own_row(boolean inFirstColumn) {
+        Table table = new Table(left("KEY"), left("VALUE"), left("SOURCE"));
+        for (int i = 0; i < 20; i++) {
+            table.row("a", "b", "default");
+        }
+        String path = "/数据".repeat(20);
+        table.row("订单订单", "杭州杭州", "default")
+                .row(inFirstColumn ? path : "a", inFirstColumn ? "b" : path, "default")
+                .printTo(terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "80")));
+
+        assertThat(printed().lines().filter(line -> !line.contains(path)))
+                .containsOnly("KEY       VALUE     SOURCE", "a         b         default", "订单订单  杭州杭州  default");
+    }
+
+    @Test
+    void long_cell_leaves_space_for_the_addresses_of_other_rows() {
+        new Table(left("BROKER"), left("ADDRESSES"))
+                .row("a", "0=10.0.0.1:10911")
+                .row("b".repeat(66), "0=10.0.0.2:10911")
+                .printTo(terminal(Map.of("NAMESRV_TERMINAL", "yes", "NO_COLOR", "1", "COLUMNS", "80")));
+
+        assertThat(printed()).startsWith("BROKER  ADDRESSES\na       0=10.0.0.1:10911\n");
     }
 
     private static Table wideTable() {
