@@ -166,17 +166,35 @@ class OnewayRequestTest {
 
     @Test
     void stuck_peer_does_not_block_others() throws IOException {
-        Sender sender = new Sender(256, 10, Duration.ofMillis(300), Duration.ofMinutes(1), SerializeType.JSON);
+        Sender sender = new Sender(256, 10, Duration.ofHours(1), Duration.ofHours(1), SerializeType.JSON);
         try (ServerSocket stuckPeer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
-            for (int i = 0; i < 50; i++) {
-                sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
-            }
+            overfill(stuckPeer, sender);
             sender.client.sendOneway(brokerAddress(), NOTIFY, LONG).join();
 
             await().until(() -> received.size() == 1);
-            await().until(() -> sender.inFlight() == 0);
+            assertThat(sender.inFlight()).isPositive();
+            assertThat(sender.failures()).isZero();
         }
         sender.client.close();
+    }
+
+    @Test
+    void requests_to_a_stuck_peer_expire() throws IOException {
+        Sender sender = new Sender(256, 10, Duration.ofMillis(300), Duration.ofHours(1), SerializeType.JSON);
+        try (ServerSocket stuckPeer = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            overfill(stuckPeer, sender);
+
+            await().until(() -> sender.inFlight() == 0);
+            assertThat(sender.failures()).isPositive();
+        }
+        sender.client.close();
+    }
+
+    /** Sends more than the socket buffers can store. */
+    private static void overfill(ServerSocket stuckPeer, Sender sender) {
+        for (int i = 0; i < 50; i++) {
+            sender.send("127.0.0.1:" + stuckPeer.getLocalPort(), NOTIFY.withBody(new byte[1 << 20]));
+        }
     }
 
     @Test
