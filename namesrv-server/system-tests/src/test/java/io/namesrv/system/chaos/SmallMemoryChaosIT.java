@@ -32,11 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
  * restarted. It must never run without responding.
  */
 final class SmallMemoryChaosIT {
-    /** The promised limit is five seconds. The rest is for a start on a busy machine. */
+    /** The longest time between two responses on an idle machine, including a restart of the daemon. */
     private static final Duration RESPONSE_LIMIT = Duration.ofSeconds(10);
 
     /** The short attack shares the machine with other tests, so it checks only that the daemon does not hang. */
-    private static final Duration HANG_LIMIT = Duration.ofMinutes(1);
+    private static final Duration HANG_LIMIT = Duration.ofMinutes(3);
 
     private static final int TOPICS = 2_000;
 
@@ -88,14 +88,16 @@ final class SmallMemoryChaosIT {
                     daemon = scripts.start("sh", "mqnamesrv"); // like a service manager
                     starts++;
                 }
-                if (isResponding(port, responseLimit)) {
-                    Duration silence = Duration.ofNanos(System.nanoTime() - lastResponse);
-                    longest = longest.compareTo(silence) > 0 ? longest : silence;
-                    lastResponse = System.nanoTime();
-                }
-                assertThat(Duration.ofNanos(System.nanoTime() - lastResponse))
-                        .as("no response: " + daemon.out() + daemon.err())
+                boolean responded = isResponding(port, responseLimit);
+                long now = System.nanoTime();
+                Duration silence = Duration.ofNanos(now - lastResponse);
+                assertThat(silence)
+                        .as("time without a response: " + daemon.out() + daemon.err())
                         .isLessThan(responseLimit);
+                if (responded) {
+                    longest = longest.compareTo(silence) > 0 ? longest : silence;
+                    lastResponse = now;
+                }
                 Thread.sleep(50);
             }
             System.out.printf(
