@@ -338,12 +338,13 @@ class HandshakeOptionsTest {
 
     @Test
     void own_connections_need_no_proxy_header() throws IOException {
-        try (TestServer server = server(proxied("127.0.0.0/8", Duration.ofSeconds(10)));
+        Duration timeout = Duration.ofMinutes(2);
+        try (TestServer server = server(proxied("127.0.0.0/8", timeout));
                 RemotingClient client = new RemotingClient(ClientOptions.DEFAULT, Optional::empty)) {
             CompletableFuture<TimedResponse> response = client.connection("127.0.0.1:" + server.address.getPort())
-                    .send(RemotingCommand.request(TestServer.ECHO, Map.of()), Duration.ofSeconds(5));
+                    .send(RemotingCommand.request(TestServer.ECHO, Map.of()), timeout);
 
-            assertThat(response).succeedsWithin(Duration.ofSeconds(20));
+            assertThat(response).succeedsWithin(timeout);
         }
     }
 

@@ -1,16 +1,19 @@
 package io.namesrv.server.support;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A port of this machine that does not respond to connection attempts, like the address of a host that is down. Its
- * accept queue is full, so the kernel drops further attempts.
+ * accept queue is full, so the kernel drops further attempts. Skips the test if the kernel behaves differently.
  */
 public final class UnresponsiveListener implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 64;
@@ -27,10 +30,12 @@ public final class UnresponsiveListener implements AutoCloseable {
                 socket.connect(server.getLocalSocketAddress(), CONNECT_TIMEOUT_MILLIS);
             } catch (SocketTimeoutException ignored) {
                 return;
+            } catch (SocketException ignored) {
+                break; // some systems reject the attempt instead
             }
         }
         close();
-        throw new IOException("the accept queue did not fill up after " + MAX_CONNECTIONS + " connections");
+        abort("this system does not drop connection attempts when an accept queue is full");
     }
 
     public String address() {

@@ -1,6 +1,7 @@
 package io.namesrv.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.NeedsPosix;
@@ -160,9 +161,17 @@ final class NamesrvCliTest {
         assertThat(end.out()).doesNotContain("'-c'|'--configFile')\n      return"); // files are completed
         assertThat(end.out()).contains("\"broker_evicted\"", "\"dlq\"");
         Path script = Files.writeString(home.resolve("completion"), end.out());
-        Process bash =
-                new ProcessBuilder("bash", "-n", script.toString()).inheritIO().start();
-        assertThat(bash.waitFor()).isZero();
+        assertThat(startSyntaxCheck(script).waitFor()).isZero();
+    }
+
+    private static Process startSyntaxCheck(Path script) {
+        try {
+            return new ProcessBuilder("bash", "-n", script.toString())
+                    .inheritIO()
+                    .start();
+        } catch (IOException e) {
+            return abort("needs bash: " + e.getMessage());
+        }
     }
 
     @Test

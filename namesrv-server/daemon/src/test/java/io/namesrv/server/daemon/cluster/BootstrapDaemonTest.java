@@ -524,6 +524,7 @@ final class BootstrapDaemonTest {
         assertThat(daemon.controller().kvConfig().all()).containsOnlyKeys("listed");
     }
 
+    /** On a slow machine, the timeout can expire during an earlier query. The reported failure is the same. */
     @Test
     @MostlyWaits
     void transfer_ends_after_the_configured_timeout() throws Exception {

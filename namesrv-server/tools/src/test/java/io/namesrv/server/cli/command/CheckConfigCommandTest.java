@@ -1,6 +1,7 @@
 package io.namesrv.server.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
@@ -10,6 +11,7 @@ import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -146,6 +148,7 @@ final class CheckConfigCommandTest {
 
     @Test
     void foreign_address_is_an_error_even_while_the_daemon_runs() throws Exception {
+        assumeFalse(canBind("192.0.2.1"), "this machine can listen on foreign addresses (ip_nonlocal_bind)");
         Path pidFile = home.resolve("pid");
         Files.writeString(pidFile, ProcessHandle.current().pid() + "\n");
 
@@ -156,6 +159,14 @@ final class CheckConfigCommandTest {
 
         assertThat(end.exitCode()).isEqualTo(65);
         assertThat(errors(end)).singleElement().asString().startsWith("listenPort: cannot listen on 192.0.2.1:");
+    }
+
+    private static boolean canBind(String address) {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(address))) {
+            return socket.isBound();
+        } catch (IOException ignored) {
+            return false;
+        }
     }
 
     @Test
