@@ -37,8 +37,10 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Set by git-commit-id-maven-plugin if the build runs in a Git repository. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
+    <!-- Further options for the JVMs of the tests. With -Pcoverage, -DargLine has no effect. -->
+    <test.options></test.options>
     <!-- JaCoCo adds its agent to this property. -->
-    <argLine></argLine>
+    <argLine>${test.options}</argLine>
     <!-- Each of these options also sets the options below it. Failsafe alone ignores -DskipTests.
          -DskipInterop skips the tests with real brokers, clients and browsers. -->
     <maven.test.skip>false</maven.test.skip>
