@@ -55,7 +55,7 @@ class ConnectionSerialExecutorTest {
         }
     }
 
-    /** Runs hundreds of rounds with many concurrent connections, because races are rare (ROUTES faults 6, 8 and 18). */
+    /** Runs hundreds of rounds with many concurrent connections, because races are rare. */
     @Test
     void requests_run_in_order_and_close_event_runs_once_at_the_end() {
         for (int round = 0; round < 300; round++) {
