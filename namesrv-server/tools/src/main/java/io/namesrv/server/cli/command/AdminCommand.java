@@ -89,7 +89,16 @@ abstract class AdminCommand extends ConfiguredCommand {
         List<AdminClient> clients = admin.isPresent()
                 ? List.of(new AdminClient(readAddress(admin.get()), tokenOrVariable(token)))
                 : localClients(tokenOrVariable(token), isProbe());
+        terminal().setServerOptions(serverOptions());
         return watch.isEmpty() ? showOnce(clients) : repeat(clients, Duration.ofSeconds(watch.get()));
+    }
+
+    /** Returns the arguments that have selected the server. Omits the token, because it is a secret. */
+    private List<String> serverOptions() throws CliException {
+        if (admin.isPresent()) {
+            return List.of("--admin", readAddress(admin.get()));
+        }
+        return configFile == null ? List.of() : List.of("-c", configFile.toString());
     }
 
     /** Reads {@code HOST} or {@code HOST:PORT}, and returns it in the form that a URL needs. */

@@ -1,8 +1,10 @@
 package io.namesrv.server.cli.output;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A text with a style. The constructor escapes control characters, so that names from the network cannot control the
@@ -38,17 +40,35 @@ public record StyledText(String text, AnsiStyle style) {
         return TerminalText.width(text);
     }
 
-    /** Splits the text at blanks into lines of at most this width. A longer word gets its own line. */
-    List<StyledText> wrap(int limit) {
+    /**
+     * Splits the text at blanks into lines of at most this width. A longer word gets its own line.
+     *
+     * @param unbreakable matches the phrases that count as one word
+     */
+    List<StyledText> wrap(int limit, Pattern unbreakable) {
         if (width() <= limit || limit <= 0) {
             return List.of(this);
         }
         List<String> lines = new ArrayList<>();
-        for (String word : text.split(" ", -1)) {
+        for (String word : words(unbreakable)) {
             int last = lines.size() - 1;
             boolean fits = last >= 0 && TerminalText.width(lines.get(last) + " " + word) <= limit;
             lines.add(fits ? lines.remove(last) + " " + word : word);
         }
         return lines.stream().map(line -> new StyledText(line, style)).toList();
+    }
+
+    private List<String> words(Pattern unbreakable) {
+        BitSet joined = new BitSet();
+        unbreakable.matcher(text).results().forEach(phrase -> joined.set(phrase.start(), phrase.end()));
+        List<String> words = new ArrayList<>();
+        int start = 0;
+        for (int end = 0; end <= text.length(); end++) {
+            if (end == text.length() || (text.charAt(end) == ' ' && !joined.get(end))) {
+                words.add(text.substring(start, end));
+                start = end + 1;
+            }
+        }
+        return words;
     }
 }

@@ -1,7 +1,5 @@
 package io.namesrv.server.cli.output;
 
-import io.namesrv.server.process.ShellQuoting;
-import io.namesrv.server.startup.SubCommand;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -12,9 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,10 +25,6 @@ public final class Terminal {
 
     /** The environment variable in which {@code bin/mqnamesrv} passes its name or path, if standard output is a terminal. */
     private static final String PROGRAM_VARIABLE = "NAMESRV_PROGRAM";
-
-    /** Matches the program of a suggested command. */
-    private static final Pattern PROGRAM = Pattern.compile("(?<![^\\s(])mqnamesrv(?= (--help|"
-            + Stream.of(SubCommand.values()).map(SubCommand::word).collect(Collectors.joining("|")) + ")\\b)");
 
     /**
      * The size of the output buffer. The buffer is large enough to write a whole screen at once, so that repeated
@@ -51,6 +42,7 @@ public final class Terminal {
     private final boolean colours;
     private final int width;
     private final String program;
+    private CommandHints hints;
     private boolean full;
 
     /**
@@ -64,6 +56,7 @@ public final class Terminal {
         this.out = out;
         this.err = err;
         this.program = environment.getOrDefault(PROGRAM_VARIABLE, "");
+        this.hints = new CommandHints(program, List.of());
         this.terminal = !environment.getOrDefault(TERMINAL_VARIABLE, "").isEmpty();
         this.interactive = !environment.getOrDefault(INTERACTIVE_VARIABLE, "").isEmpty();
         this.colours = terminal
@@ -103,6 +96,11 @@ public final class Terminal {
         this.full = full;
     }
 
+    /** Sets the arguments that suggested commands need to query the same server as the running command. */
+    public void setServerOptions(List<String> options) {
+        hints = new CommandHints(program, options);
+    }
+
     public boolean isFull() {
         return full;
     }
@@ -131,7 +129,7 @@ public final class Terminal {
         StringBuilder line = new StringBuilder();
         for (Object part : parts) {
             StyledText text = StyledText.of(part);
-            String shown = withProgram(text.text());
+            String shown = hints.complete(text.text());
             line.append(colours ? text.style().apply(shown) : shown);
         }
         out.append(line).append('\n');
@@ -147,15 +145,9 @@ public final class Terminal {
 
     /** Splits a text into the lines that fit right of an indentation. */
     List<StyledText> wrap(StyledText text, int indent) {
-        String shown = withProgram(text.text());
-        return (shown.equals(text.text()) ? text : new StyledText(shown, text.style())).wrap(width() - indent);
-    }
-
-    /** Makes the suggested commands of a text work in the operator's shell, for example with {@code bin/mqnamesrv}. */
-    private String withProgram(String text) {
-        return program.isEmpty()
-                ? text
-                : PROGRAM.matcher(text).replaceAll(match -> Matcher.quoteReplacement(ShellQuoting.quote(program)));
+        String shown = hints.complete(text.text());
+        return (shown.equals(text.text()) ? text : new StyledText(shown, text.style()))
+                .wrap(width() - indent, hints.unbreakable());
     }
 
     /** Prints a line with a list of names, which {@link #line} would truncate as one text. */
@@ -176,7 +168,7 @@ public final class Terminal {
 
     /** Prints a trusted text without escaping or adding a line break. */
     public void printRaw(String text) {
-        out.append(withProgram(text));
+        out.append(hints.complete(text));
     }
 
     /** Prints a line to standard error, after flushing standard output. */
@@ -187,7 +179,7 @@ public final class Terminal {
     /** Prints a line to standard error without escaping or truncating it. The caller must escape untrusted text. */
     public void errorRaw(String text) {
         out.flush();
-        err.append(withProgram(text)).append('\n');
+        err.append(hints.complete(text)).append('\n');
         err.flush();
     }
 
