@@ -27,6 +27,12 @@ public final class StatusCommand extends AdminCommand {
     private static final List<String> UNRESPONSIVE_CHECKS =
             List.of(CheckName.BROKER_SILENT.label(), CheckName.BROKER_LATE.label());
 
+    /** The checks about brokers that run, although they do not register at this server. */
+    private static final List<String> RUNNING_CHECKS = List.of(
+            CheckName.BROKER_BORROWED.label(), CheckName.BROKER_CUT_OFF.label(), CheckName.BROKER_REJECTED.label());
+
+    private static final String DOCTOR_HINT = "; see mqnamesrv doctor";
+
     @Override
     int show(AdminClient client) throws CliException {
         Status status = fetch(client, "/api/v1/status", Status.class);
@@ -38,11 +44,10 @@ public final class StatusCommand extends AdminCommand {
             if (outage.isPresent() && terminal().isBrief()) {
                 // The outage must not scroll out of a terminal with 24 lines.
                 printer.printOverview(outage.get(), problems.orElseThrow());
-                printCounts(status, health, problems.orElseThrow(), outage.get());
+                printCounts(status, fetchAbout(client), health, problems.orElseThrow(), outage.get());
             } else {
                 problems.ifPresent(printer::printUrgent);
-                createTable(status, fetch(client, "/api/v1/version", About.class), health, problems)
-                        .printTo(terminal());
+                createTable(status, fetchAbout(client), health, problems).printTo(terminal());
             }
             for (HealthEndpoints.Outcome check : health.checks()) {
                 if (!check.ok()) {
@@ -61,39 +66,55 @@ public final class StatusCommand extends AdminCommand {
                 : Optional.empty();
     }
 
-    private static StyledText summary(ProblemList problems) {
-        return ProblemPrinter.counts(problems, "; see mqnamesrv doctor").orElse(new StyledText("none", AnsiStyle.GOOD));
+    private About fetchAbout(AdminClient client) throws CliException {
+        return fetch(client, "/api/v1/version", About.class);
     }
 
-    private void printCounts(Status status, Health health, ProblemList problems, OutageSummary outage) {
-        long remaining = Math.min(
-                status.sizes().brokers() - countUnresponsive(problems), outage.brokers() - outage.affectedBrokers());
-        String brokers = seemsIsolated(problems)
-                ? brokers(status, Optional.of(problems)).text()
-                : remaining + " of " + outage.brokers() + " left"
-                        + describeUnresponsive(problems)
-                                .map(text -> " (" + text + ")")
-                                .orElse("");
+    /** Names the checks at a terminal, because the table can push their findings off the screen. */
+    private StyledText summary(ProblemList problems) {
+        Optional<StyledText> counts = terminal().isBrief() && problems.outage().isEmpty()
+                ? ProblemPrinter.countsWithChecks(problems, DOCTOR_HINT)
+                : ProblemPrinter.counts(problems, DOCTOR_HINT);
+        return counts.orElse(new StyledText("none", AnsiStyle.GOOD));
+    }
+
+    private void printCounts(Status status, About about, Health health, ProblemList problems, OutageSummary outage) {
         Table.ofPairs()
-                .add("brokers", new StyledText(brokers, AnsiStyle.WARNING))
+                .add("brokers", new StyledText(describeRemaining(status, problems, outage), AnsiStyle.WARNING))
                 .add("problems", summary(problems))
                 .add("health", health(health))
+                .add("version", version(about))
                 .printTo(terminal());
         terminal().printOmitted("details");
     }
 
-    private static Table createTable(Status status, About about, Health health, Optional<ProblemList> problems) {
-        String version =
-                "%s %s (commit %s, java %s)".formatted(about.name(), about.version(), about.commit(), about.java());
+    /** Counts the brokers that are left if each broker either works or has failed. Otherwise returns their states. */
+    private static String describeRemaining(Status status, ProblemList problems, OutageSummary outage) {
+        long remaining = status.sizes().brokers() - countUnresponsive(problems);
+        // A master that has become a slave is affected, but still registers.
+        boolean affectedRun = remaining > outage.brokers() - outage.affectedBrokers()
+                || problems.items().stream().map(ProblemList.Problem::check).anyMatch(RUNNING_CHECKS::contains);
+        boolean unconfirmed = status.states().entrySet().stream()
+                .anyMatch(state -> state.getKey().equals(BrokerState.PROVISIONAL.name()) && state.getValue() > 0);
+        if (affectedRun || unconfirmed || seemsIsolated(problems)) {
+            return brokers(status, Optional.of(problems)).text();
+        }
+        return remaining + " of " + outage.brokers() + " left"
+                + describeUnresponsive(problems).map(text -> " (" + text + ")").orElse("");
+    }
+
+    private static String version(About about) {
+        return "%s %s (commit %s, java %s)".formatted(about.name(), about.version(), about.commit(), about.java());
+    }
+
+    private Table createTable(Status status, About about, Health health, Optional<ProblemList> problems) {
         String memory = HumanReadable.bytes(status.memory().heapUsed()) + " of "
                 + HumanReadable.bytes(status.memory().heapMax()) + ", tables "
                 + HumanReadable.bytes(status.memory().tables());
         return Table.ofPairs()
-                .add(
-                        "problems",
-                        problems.map(StatusCommand::summary).orElse(new StyledText("not checked", AnsiStyle.WARNING)))
+                .add("problems", problems.map(this::summary).orElse(new StyledText("not checked", AnsiStyle.WARNING)))
                 .add("health", health(health))
-                .add("version", version)
+                .add("version", version(about))
                 .add("listens", about.listen())
                 .add("process", about.pid())
                 .add("up for", HumanReadable.millis(about.uptimeMs()))

@@ -8,6 +8,7 @@ import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.ProblemList.Problem;
 import io.namesrv.server.observe.doctor.finding.Severity;
+import io.namesrv.server.process.ShellQuoting;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,7 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,6 +39,17 @@ public final class ProblemPrinter {
             CheckName.BROKER_SILENT.label(),
             CheckName.BROKER_CUT_OFF.label(),
             CheckName.GROUP_WITHOUT_MASTER.label());
+
+    /** The risks that cannot explain why a broker has failed. Many clusters always have some of them. */
+    private static final Set<String> UNRELATED_RISKS = Set.of(
+            CheckName.WRITE_QUEUES_EXCEED_READ.label(),
+            CheckName.TOPIC_ON_ONE_BROKER.label(),
+            CheckName.BROKER_WITHOUT_TOPICS.label(),
+            CheckName.UNEVEN_QUEUES.label(),
+            CheckName.VIEW_RULE_UNUSED.label());
+
+    /** Brokers choose the names of topics, so only an ordinary name becomes part of a command. */
+    private static final Pattern ORDINARY_TOPIC = Pattern.compile("(?!-)[\\p{L}\\w.%|-]+");
 
     private final Terminal terminal;
     private final int limit;
@@ -68,12 +82,30 @@ public final class ProblemPrinter {
 
     /** Returns a text such as "1 error, 2 risks" in the style of the worst problem; empty without problems. */
     public static Optional<StyledText> counts(ProblemList problems, String suffix) {
+        return counts(problems, severity -> "", suffix);
+    }
+
+    private static Optional<StyledText> counts(ProblemList problems, UnaryOperator<String> details, String suffix) {
         return problems.counts().entrySet().stream()
                 .filter(count -> count.getValue() > 0 && !count.getKey().equals(Severity.INFO.label()))
-                .map(count -> Plurals.count(count.getValue(), count.getKey()))
+                .map(count -> Plurals.count(count.getValue(), count.getKey()) + details.apply(count.getKey()))
                 .reduce((first, second) -> first + ", " + second)
                 .map(text -> new StyledText(
                         text + suffix, styleOf(problems.items().get(0).severity())));
+    }
+
+    /** Like {@link #counts(ProblemList, String)}, and names the checks that have errors or warnings. */
+    public static Optional<StyledText> countsWithChecks(ProblemList problems, String suffix) {
+        return counts(
+                problems,
+                severity -> severity.equals(Severity.RISK.label()) ? "" : nameChecks(problems, severity),
+                suffix);
+    }
+
+    private static String nameChecks(ProblemList problems, String severity) {
+        Set<String> checks = byCheck(problems, problem -> problem.severity().equals(severity))
+                .keySet();
+        return " (" + String.join(", ", checks) + ")";
     }
 
     /** Prints the summary of an outage, and a paragraph for each check: causes, effect, action, commands. */
@@ -94,11 +126,20 @@ public final class ProblemPrinter {
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 
-    /** Prints the summary of an outage, and one line for each check that adds something to it. Omits the risks. */
+    /** Prints the summary of an outage, and a line for each check that adds something to it. */
     public void printOverview(OutageSummary outage, ProblemList list) {
         printOutage(outage, list.at());
-        byCheck(list, problem -> !problem.severity().equals(Severity.RISK.label()) && !repeats(problem, outage))
-                .forEach((check, problems) -> printCheckLine(problems));
+        byCheck(list, problem -> !UNRELATED_RISKS.contains(problem.check()) && !repeats(problem, outage))
+                .forEach((check, problems) -> {
+                    if (check.equals(CheckName.TOPIC_UNAVAILABLE.label())) {
+                        byAdvice(problems.stream()).values().forEach(this::printTopicsLine);
+                    } else {
+                        printCheckLine(
+                                problems.get(0),
+                                problems.stream().map(Problem::object).toList(),
+                                "");
+                    }
+                });
     }
 
     private static boolean repeats(Problem problem, OutageSummary outage) {
@@ -107,20 +148,31 @@ public final class ProblemPrinter {
                 && outage.diagnosis().places().contains(problem.object().replaceFirst("/0$", ""));
     }
 
-    private void printCheckLine(List<Problem> problems) {
-        Problem first = problems.get(0);
+    /** Leads to the repair of topics, such as the end of a drain, which can be quicker than the repair of the outage. */
+    private void printTopicsLine(List<Problem> problems) {
         // A finding about several topics is named after their groups.
-        boolean ofTopics = first.check().equals(CheckName.TOPIC_UNAVAILABLE.label());
-        List<String> names = problems.stream()
-                .flatMap(problem -> ofTopics && !problem.affected().isEmpty()
-                        ? problem.affected().stream()
-                        : Stream.of(problem.object()))
+        List<String> topics = problems.stream()
+                .flatMap(problem ->
+                        problem.affected().isEmpty() ? Stream.of(problem.object()) : problem.affected().stream())
                 .toList();
+        String hint = topics.stream()
+                .filter(ORDINARY_TOPIC.asMatchPredicate())
+                .findFirst()
+                .map(topic -> "; see mqnamesrv explain " + ShellQuoting.quote(topic))
+                .orElse("");
+        printCheckLine(problems.get(0), topics, hint);
+    }
+
+    private void printCheckLine(Problem first, List<String> names, String hint) {
         TruncatedNames shown =
                 new TruncatedNames(names.size(), names.stream().limit(limit).toList());
         terminal.paragraph(
                 new StyledText(first.severity().toUpperCase(Locale.ROOT) + " ", styleOf(first.severity())),
-                first.check() + ": " + shown.examples());
+                first.check() + ": " + shown.examples() + hint);
+    }
+
+    private static Map<String, List<Problem>> byAdvice(Stream<Problem> problems) {
+        return problems.collect(Collectors.groupingBy(Problem::advice, LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Map<String, List<Problem>> byCheck(ProblemList list, Predicate<Problem> filter) {
@@ -154,10 +206,7 @@ public final class ProblemPrinter {
         terminal.line(
                 new StyledText(first.severity().toUpperCase(Locale.ROOT), styleOf(first.severity())),
                 " " + first.check());
-        Map<String, List<Problem>> byAdvice = problems.stream()
-                .limit(limit)
-                .collect(Collectors.groupingBy(Problem::advice, LinkedHashMap::new, Collectors.toList()));
-        byAdvice.forEach((advice, similar) -> {
+        byAdvice(problems.stream().limit(limit)).forEach((advice, similar) -> {
             similar.forEach(problem -> printProblem(problem, now));
             terminal.paragraph("  Effect: ", first.meaning());
             terminal.paragraph("  Action: ", advice);
