@@ -1,6 +1,7 @@
 package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.DaemonConnection;
@@ -11,6 +12,10 @@ import io.namesrv.system.support.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the commands that {@code mqnamesrv} suggests, with a PATH that lacks the directory {@code bin}. */
 final class PrintedCommandsIT {
     private static final String SCRIPT = "my apps/bin/mqnamesrv";
+
+    /** Matches a command up to the end of its line, or up to its last option if a sentence continues. */
+    private static final Pattern COMMAND = Pattern.compile("\\bnamesrv [a-z](.*?--admin [\\d.]+:\\d+|.*)");
 
     @TempDir
     private Path home;
@@ -68,6 +76,59 @@ final class PrintedCommandsIT {
             assertThat(undo).startsWith(program + " drain ");
             assertThat(scripts.run("sh", "-c", undo).out()).contains("write permission restored");
         }
+    }
+
+    @Test
+    void commands_of_the_demo_reach_its_server_while_another_uses_the_default_ports() throws Exception {
+        scripts.assumeCommandWorks("script", "-qec", "true", "/dev/null");
+        scripts.assumeCommandWorks("unshare", "-rn", "sh", "-c", "ip link set lo up && nsenter --version");
+        scripts.without("NAMESRV_CONF_LISTEN_PORT")
+                .without("NAMESRV_CONF_ADMIN_PORT")
+                .with("NO_COLOR", "1")
+                .with("COLUMNS", "80");
+        try (DaemonProcess other = scripts.start("unshare", "-rn", "sh", "-c", "ip link set lo up && exec namesrv")) {
+            assertThat(other.awaitStarted()).isEqualTo(9876);
+            try (DaemonProcess demo = scripts.start(atTerminalBeside(other, "namesrv demo"))) {
+                await().atMost(Duration.ofMinutes(5)).until(() -> demo.out().contains("Ctrl-C") || !demo.isAlive());
+                List<String> commands = new ArrayList<>(commandsIn(demo.out()));
+                assertThat(commands)
+                        .map(command -> command.split(" ", -1)[1])
+                        .contains("doctor", "explain", "dismiss", "drain");
+
+                for (int i = 0; i < commands.size(); i++) {
+                    // Each report names a drained group, and only the server of the demo has this group.
+                    scripts.run(atTerminalBeside(other, find("\\$ (namesrv drain .*)", demo.out())));
+                    String command = commands.get(i).replace(" NAME ", " broker-a ");
+                    String output =
+                            scripts.run(atTerminalBeside(other, command)).out();
+
+                    assertThat(command).containsPattern(" (--admin|-n) 127.0.0.1:(?!1?9876\\b)");
+                    assertThat(output).as(command).contains("broker-a").doesNotContain("--help");
+                    if (command.contains("--undo")) {
+                        assertThat(output).as(command).contains("write permission restored");
+                    }
+                    commandsIn(output).stream()
+                            .filter(next -> !commands.contains(next))
+                            .forEach(commands::add);
+                }
+            }
+        }
+    }
+
+    /** Returns the arguments that run a command at a terminal, in the network namespace of a process. */
+    private static String[] atTerminalBeside(DaemonProcess process, String command) {
+        String target = "--target=" + process.pid();
+        return new String[] {
+            "nsenter", target, "-U", "-n", "--preserve-credentials", "script", "-qfec", command, "/dev/null"
+        };
+    }
+
+    private static List<String> commandsIn(String output) {
+        return COMMAND.matcher(output)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
     }
 
     private static String find(String pattern, String output) {

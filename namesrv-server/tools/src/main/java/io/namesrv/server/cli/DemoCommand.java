@@ -24,6 +24,7 @@ final class DemoCommand extends CliCommand implements Callable<Integer> {
         try (TemporaryServer server = new TemporaryServer("namesrv-demo")) {
             String address = server.start();
             try (SimulatedCluster cluster = new SimulatedCluster(address, List.of("orders", "payments", "coupons"))) {
+                cluster.configureServerList();
                 play(server, address, cluster);
                 if (terminal().isInteractive()) {
                     narrate("Explore the console at http://" + server.adminAddress()

@@ -7,8 +7,10 @@ import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.bench.FakeBroker;
+import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.process.JobScheduler;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +44,15 @@ public final class SimulatedCluster implements AutoCloseable {
                 }));
     }
 
+    /** Configures the server as the only one of its cluster, so that the commands that it suggests contain its address. */
+    public void configureServerList() throws IOException {
+        RemotingCommand update = RemotingCommand.request(RequestCode.UPDATE_NAMESRV_CONFIG, Map.of())
+                .withBody((ConfigKeys.NSADDR_LIST.name() + "=" + server).getBytes(StandardCharsets.UTF_8));
+        try (RemotingClient client = new RemotingClient(ClientOptions.DEFAULT, Optional::empty)) {
+            send("the operator", client.connection(server), update);
+        }
+    }
+
     /** Starts a master, or restarts it at its previous address. */
     public void startBroker(String name) throws IOException {
         if (!brokers.contains(name)) {
@@ -61,8 +72,11 @@ public final class SimulatedCluster implements AutoCloseable {
         RemotingClient client = new RemotingClient(ClientOptions.DEFAULT, Optional::empty);
         Program program = new Program(client, client.connection(server), repeated);
         programs.put(name, program);
-        RemotingCommand response =
-                program.connection().send(first, TIMEOUT).join().command();
+        send(name, program.connection(), first);
+    }
+
+    private static void send(String name, ManagedConnection connection, RemotingCommand request) throws IOException {
+        RemotingCommand response = connection.send(request, TIMEOUT).join().command();
         if (response.code() != ResponseCode.SUCCESS) {
             throw new IOException(name + " got the response code " + response.code());
         }
