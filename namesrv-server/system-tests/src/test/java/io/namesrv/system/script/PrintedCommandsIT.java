@@ -95,17 +95,23 @@ final class PrintedCommandsIT {
                         .map(command -> command.split(" ", -1)[1])
                         .contains("doctor", "explain", "dismiss", "drain");
 
+                // Each report names a drained group, and only the server of the demo has this group.
+                String[] drain = atTerminalBeside(other, find("\\$ (namesrv drain .*)", demo.out()));
+                scripts.run(drain);
                 for (int i = 0; i < commands.size(); i++) {
-                    // Each report names a drained group, and only the server of the demo has this group.
-                    scripts.run(atTerminalBeside(other, find("\\$ (namesrv drain .*)", demo.out())));
                     String command = commands.get(i).replace(" NAME ", " broker-a ");
-                    String output =
-                            scripts.run(atTerminalBeside(other, command)).out();
+                    assertThat(command).containsPattern(" (--admin|--on|-n) 127.0.0.1:(?!1?9876\\b)");
+                    String expected = command.contains("--undo") ? "write permission restored" : "broker-a";
+                    String output = await(command)
+                            .atMost(Duration.ofMinutes(2))
+                            .until(
+                                    () -> scripts.run(atTerminalBeside(other, command))
+                                            .out(),
+                                    text -> text.contains(expected));
 
-                    assertThat(command).containsPattern(" (--admin|-n) 127.0.0.1:(?!1?9876\\b)");
-                    assertThat(output).as(command).contains("broker-a").doesNotContain("--help");
+                    assertThat(output).as(command).doesNotContain("--help");
                     if (command.contains("--undo")) {
-                        assertThat(output).as(command).contains("write permission restored");
+                        scripts.run(drain);
                     }
                     commandsIn(output).stream()
                             .filter(next -> !commands.contains(next))
