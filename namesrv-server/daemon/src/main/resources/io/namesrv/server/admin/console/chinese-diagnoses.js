@@ -43,19 +43,19 @@ export const CHINESE_DIAGNOSES = {
   'Check that a majority of the DLedger group is running, and that its members can reach each other.':
     '确认 DLedger 组的多数成员正在运行，且成员之间能够互相连接。',
   'Consumers never receive the messages in the additional write queues.': '消费者永远收不到多出的写队列中的消息。',
-  'Raise the number of read queues. If the topic has attributes such as message.type, add them with -a.':
-    '增加读队列数。如果主题带有 message.type 等属性，请用 -a 一并指定。',
+  'Raise the number of read queues. If the topic has attributes such as message.type, add them with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '增加读队列数。如果主题带有 message.type 等属性，请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'The topic fails with its broker. Automatically created topics often end up like this.':
     '该 Broker 故障时主题即不可用。自动创建的主题经常如此。',
-  'Create the topic on more groups. More queues change the queue of a message key, so silence topics that need a strict order. If the topic has attributes such as message.type, add them with -a.':
-    '在更多 Broker 组上创建该主题。增加队列会改变消息 Key 对应的队列，因此要求严格顺序的主题请屏蔽此问题。如果主题带有 message.type 等属性，请用 -a 一并指定。',
+  'Create the topic on more groups. More queues change the queue of a message key, so silence topics that need a strict order. If the topic has attributes such as message.type, add them with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '在更多 Broker 组上创建该主题。增加队列会改变消息 Key 对应的队列，因此要求严格顺序的主题请屏蔽此问题。如果主题带有 message.type 等属性，请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'The broker gets no messages of these topics. A new broker does not copy topics from the other brokers.':
     '该 Broker 收不到这些主题的消息。新的 Broker 不会从其他 Broker 复制主题。',
-  'Create the topics on the broker. If a topic has attributes such as message.type, add them with -a.':
-    '在该 Broker 上创建这些主题。如果主题带有 message.type 等属性，请用 -a 一并指定。',
+  'Create the topics on the broker. If a topic has attributes such as message.type, add them with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '在该 Broker 上创建这些主题。如果主题带有 message.type 等属性，请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Brokers with more queues get more messages.': '队列多的 Broker 会收到更多消息。',
-  'Add queues to the smaller brokers; messages in removed queues cannot be read. More queues change the queue of a message key.':
-    '为队列少的 Broker 增加队列；队列被删除后，其中的消息无法读取。增加队列会改变消息 Key 对应的队列。',
+  'Add queues to the smaller brokers; messages in removed queues cannot be read. More queues change the queue of a message key. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '为队列少的 Broker 增加队列；队列被删除后，其中的消息无法读取。增加队列会改变消息 Key 对应的队列。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Producers do not use the broker, except for order topics.': '生产者不会使用该 Broker，有顺序消息配置的主题除外。',
   'Clients get different responses from different name servers.': '客户端从不同的 NameServer 得到不同的响应。',
   'The command sets the most frequent value, or the value of this name server in a tie. If there is no command, change the configuration file and restart.':
@@ -88,12 +88,12 @@ export const CHINESE_DIAGNOSES = {
   'Check the process and the machine of the broker, and restart it. If it stays down, the command moves producers to the other groups until you undo it, which changes the queue of a message key.':
     '检查该 Broker 的进程和机器，并重启它。如果仍无法恢复，该命令会让生产者改用其他 Broker 组，直到撤销摘流；这会改变消息 Key 对应的队列。',
   'Start the broker.': '启动该 Broker。',
-  'Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on their broker, and the queue of a message key changes. Add attributes such as message.type with -a.':
-    '启动该 Broker。如果仍无法恢复，该命令会在其他 Broker 组上创建该主题。已存储的消息仍留在原 Broker 上，消息 Key 对应的队列会改变。message.type 等属性请用 -a 一并指定。',
-  'Restore the store of the broker, or create the topics again with the commands. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic.':
-    '恢复该 Broker 的存储，或用这些命令重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。',
-  'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a.':
-    '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。',
+  'Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on their broker, and the queue of a message key changes. Add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '启动该 Broker。如果仍无法恢复，该命令会在其他 Broker 组上创建该主题。已存储的消息仍留在原 Broker 上，消息 Key 对应的队列会改变。message.type 等属性请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'Restore the store of the broker, or create the topics again with the commands. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '恢复该 Broker 的存储，或用这些命令重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Correct the name in the client. Do not create a topic with this name.': '更正客户端中的名称。不要创建同名主题。',
   'Remove the blank from brokerClusterName or brokerName, and restart the broker.':
     '删除 brokerClusterName 或 brokerName 中的空格，并重启 Broker。',
@@ -373,8 +373,8 @@ export const CHINESE_DIAGNOSES = {
   '{}, and producers are still routed to {} of them': '{0}，生产者仍被路由到其中 {1} 个',
   'Several groups have failed together. Follow the summary of the outage before you restart single brokers.':
     '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。',
-  'Several groups have failed together. Follow the summary of the outage before you restart single brokers. The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key.':
-    '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。该命令在另一个组上创建主题，不含原有的消息和属性，并且会改变消息 Key 对应的队列。',
+  'Several groups have failed together. Follow the summary of the outage before you restart single brokers. The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '多个 Broker 组同时故障。请先按故障摘要处理，再考虑逐个重启 Broker。该命令在另一个组上创建主题，不含原有的消息和属性，并且会改变消息 Key 对应的队列。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Producers are still routed to 1 master that does not respond.': '生产者仍被路由到 1 个无响应的 Master。',
   'Producers are still routed to {} masters that do not respond.': '生产者仍被路由到 {0} 个无响应的 Master。',
   'A master': '一个 Master',

@@ -26,19 +26,23 @@ public enum Advice {
             "Several groups have failed together. Follow the summary of the outage before you restart single brokers."),
     FOLLOW_OUTAGE_OR_CREATE(
             "Several groups have failed together. Follow the summary of the outage before you restart single brokers."
-                    + " The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key."),
+                    + " The command creates the topic on another group, without its messages and attributes, and changes the queue of a message key."
+                    + Advice.NEW_QUEUES_WARNING),
     RESTORE_ELECTION(
             "Check the other members of the group, and its controller if it has one. DLedger needs a majority of its nodes."),
     START("Start the broker."),
     START_OR_CREATE(
             "Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on "
-                    + "their broker, and the queue of a message key changes. Add attributes such as message.type with -a."),
+                    + "their broker, and the queue of a message key changes. Add attributes such as message.type with -a."
+                    + Advice.NEW_QUEUES_WARNING),
     RESTORE_TOPICS(
             "Restore the store of the broker, or create the topics again with the commands. Add attributes such as "
-                    + "message.type with -a. Remove topics that are not needed with mqadmin deleteTopic."),
+                    + "message.type with -a. Remove topics that are not needed with mqadmin deleteTopic."
+                    + Advice.NEW_QUEUES_WARNING),
     STOP_CLIENTS_OR_CREATE(
             "If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. "
-                    + "Otherwise, create it again, and add attributes such as message.type with -a."),
+                    + "Otherwise, create it again, and add attributes such as message.type with -a."
+                    + Advice.NEW_QUEUES_WARNING),
     ADMIT_SERVER(
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
     CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
@@ -66,6 +70,10 @@ public enum Advice {
     RAISE_HEAP(
             "Remove the connections or topics that are not needed, or raise JAVA_HEAP_SIZE or the memory of the pod, and restart."),
     RAISE_DIRECT_MEMORY("Raise -XX:MaxDirectMemorySize in JAVA_OPT_EXT, and restart.");
+
+    /** Ends each advice that adds queues to a topic in use. The suggested commands add them in one step. */
+    static final String NEW_QUEUES_WARNING =
+            " Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.";
 
     private final String text;
 

@@ -111,24 +111,24 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                 Severity.RISK.describe(
                         "Consumers never receive the messages in the additional write queues.",
                         "Raise the number of read queues. If the topic has attributes such as message.type, add "
-                                + "them with -a.");
+                                + "them with -a." + Advice.NEW_QUEUES_WARNING);
             case TOPIC_ON_ONE_BROKER ->
                 Severity.RISK.describe(
                         "The topic fails with its broker. Automatically created topics often end up like this.",
                         "Create the topic on more groups. More queues change the queue of a message key, so "
                                 + "silence topics that need a strict order. If the topic has attributes such as "
-                                + "message.type, add them with -a.");
+                                + "message.type, add them with -a." + Advice.NEW_QUEUES_WARNING);
             case BROKER_WITHOUT_TOPICS ->
                 Severity.RISK.describe(
                         "The broker gets no messages of these topics. A new broker does not copy topics from the "
                                 + "other brokers.",
                         "Create the topics on the broker. If a topic has attributes such as message.type, add "
-                                + "them with -a.");
+                                + "them with -a." + Advice.NEW_QUEUES_WARNING);
             case UNEVEN_QUEUES ->
                 Severity.RISK.describe(
                         "Brokers with more queues get more messages.",
                         "Add queues to the smaller brokers; messages in removed queues cannot be read. More "
-                                + "queues change the queue of a message key.");
+                                + "queues change the queue of a message key." + Advice.NEW_QUEUES_WARNING);
             case WRITE_PERM_WITHHELD ->
                 Severity.RISK.describe(
                         "Producers do not use the broker, except for order topics.", Advice.END_DRAIN.text());
