@@ -24,8 +24,6 @@ public final class AccessClient {
     /** Much longer than needed. With the default, a client that starts on a busy machine gives up too early. */
     private static final int TIMEOUT_MILLIS = 20_000;
 
-    private static final int TOOL_ATTEMPTS = 3;
-
     public static void main(String[] args) throws Exception {
         RPCHook hook = AclUtils.getAclRPCHook(System.getProperty("rocketmq.home.dir") + "/conf/tools.yml");
         // Warms up the JVM. On a busy machine, its first TLS connection takes so long that a send gives up: the send
@@ -86,18 +84,13 @@ public final class AccessClient {
         }
     }
 
-    /** Runs a command and returns its output. Retries after a timeout, because the machine can be busy. */
+    /** Runs a command and returns its output. It needs no retry, because the clients have loaded the network classes. */
     private static String mqadmin(String... arguments) throws Exception {
-        for (int attempt = 1; ; attempt++) {
-            ByteArrayOutputStream buffer = new ByteArrayOutputStream();
-            PrintStream stream = new PrintStream(buffer, true, "UTF-8");
-            System.setOut(stream);
-            System.setErr(stream);
-            MQAdminStartup.main(arguments);
-            String text = new String(buffer.toByteArray(), StandardCharsets.UTF_8);
-            if (attempt == TOOL_ATTEMPTS || !text.contains("RemotingTimeoutException")) {
-                return text;
-            }
-        }
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(buffer, true, "UTF-8");
+        System.setOut(stream);
+        System.setErr(stream);
+        MQAdminStartup.main(arguments);
+        return new String(buffer.toByteArray(), StandardCharsets.UTF_8);
     }
 }

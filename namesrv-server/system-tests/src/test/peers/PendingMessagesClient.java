@@ -25,6 +25,7 @@ public final class PendingMessagesClient implements TransactionListener, RPCHook
     private final CountDownLatch released = new CountDownLatch(1);
 
     public static void main(String[] args) throws Exception {
+        WarmMqadmin.warmUp(); // the first route query has a short timeout too
         new PendingMessagesClient().run(args[0], args[1], Path.of(args[2]));
     }
 

@@ -165,7 +165,7 @@ final class ChecksFieldTest {
     /** Runs each command unchanged in a shell. */
     private static void fix(ApachePeers peers, List<String> commands) throws Exception {
         Path home = peers.createHome("mqadmin");
-        String function = peers.command(home, "-Xmx192m", "org.apache.rocketmq.tools.command.MQAdminStartup").stream()
+        String function = peers.command(home, "-Xmx192m", ApachePeers.MQADMIN).stream()
                 .collect(Collectors.joining("' '", "mqadmin() { exec '", "' \"$@\"; }; "));
         String own = "mqnamesrv() { JAVA_HOME='" + BuildPaths.jdk() + "' '" + BuildPaths.home()
                 + "/bin/mqnamesrv' \"$@\" && echo success; }; ";
@@ -174,15 +174,10 @@ final class ChecksFieldTest {
         }
     }
 
-    /** Retries after a timeout, like {@link ApachePeers#mqadmin}. */
-    private static String runInShell(Path home, String script) throws Exception {
-        for (int attempt = 1; ; attempt++) {
-            try (ChildProcess shell = ChildProcess.start("mqadmin", home, Map.of(), List.of("sh", "-c", script))) {
-                shell.awaitExit(LIMIT);
-                if (attempt == ApachePeers.TOOL_ATTEMPTS || !shell.output().contains("RemotingTimeoutException")) {
-                    return shell.output();
-                }
-            }
+    private static String runInShell(Path home, String script) throws InterruptedException {
+        try (ChildProcess shell = ChildProcess.start("mqadmin", home, Map.of(), List.of("sh", "-c", script))) {
+            shell.awaitExit(LIMIT);
+            return shell.output();
         }
     }
 }

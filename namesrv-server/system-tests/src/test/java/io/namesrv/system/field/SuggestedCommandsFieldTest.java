@@ -54,7 +54,6 @@ final class SuggestedCommandsFieldTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String RELAY = "127.0.0.9";
     private static final String TOKEN = "field-token";
-    private static final String TOOLS = "org.apache.rocketmq.tools.command.MQAdminStartup";
 
     enum Setup {
         PRODUCTION,
@@ -297,7 +296,7 @@ final class SuggestedCommandsFieldTest {
                 + "'");
     }
 
-    /** Runs a line that must succeed. Repeats it after a timeout, like {@link ApachePeers#mqadmin}. */
+    /** Runs a line that must succeed. */
     private String inTerminal(String line) throws Exception {
         Map<String, String> environment = new HashMap<>(Map.of(
                 "PATH",
@@ -313,16 +312,12 @@ final class SuggestedCommandsFieldTest {
         if (setup == Setup.WITHOUT_PEERS) {
             environment.put("NAMESRV_ADDR", all);
         }
-        for (int attempt = 1; ; attempt++) {
-            try (ChildProcess shell = ChildProcess.start(
-                    "operator", operatorHome, environment, List.of("script", "-qec", line, "/dev/null"))) {
-                int exitCode = shell.awaitExit(LIMIT);
-                if (attempt == ApachePeers.TOOL_ATTEMPTS || !shell.output().contains("RemotingTimeoutException")) {
-                    assertThat(exitCode).as(line + "\n" + shell.output()).isZero();
-                    assertThat(shell.output()).as(line).doesNotContain("Exception");
-                    return shell.output();
-                }
-            }
+        try (ChildProcess shell = ChildProcess.start(
+                "operator", operatorHome, environment, List.of("script", "-qec", line, "/dev/null"))) {
+            int exitCode = shell.awaitExit(LIMIT);
+            assertThat(exitCode).as(line + "\n" + shell.output()).isZero();
+            assertThat(shell.output()).as(line).doesNotContain("Exception");
+            return shell.output();
         }
     }
 
@@ -332,7 +327,7 @@ final class SuggestedCommandsFieldTest {
         operatorHome = tools.createHome("operator");
         Credentials.RIGHT.writeTools(operatorHome);
         // Like Apache's tools.sh, the script passes JAVA_OPT to the JVM.
-        List<String> java = tools.command(operatorHome, "-Xmx192m", TOOLS);
+        List<String> java = tools.command(operatorHome, "-Xmx192m", ApachePeers.MQADMIN);
         install(
                 "mqadmin",
                 "exec '" + java.get(0) + "' $JAVA_OPT '" + String.join("' '", java.subList(1, java.size()))

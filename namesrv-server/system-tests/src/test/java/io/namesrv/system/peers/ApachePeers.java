@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 
 /** The programs of one release of Apache RocketMQ. Each runs as a separate process on the loopback address. */
 public final class ApachePeers {
+    /** The main class with which tests run mqadmin. */
+    public static final String MQADMIN = "WarmMqadmin";
+
     private static final Pattern BROKER_SUCCESS = Pattern.compile("The broker\\[.*boot success");
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
     private static final Duration TOOL_LIMIT = Duration.ofSeconds(60);
-    public static final int TOOL_ATTEMPTS = 3;
     private static final Duration CLIENT_LIMIT = Duration.ofSeconds(90);
 
     /** Prefers a quick start to peak speed. TLS is disabled because creating a key pair takes seconds. */
@@ -144,20 +146,11 @@ public final class ApachePeers {
         return start(name, "-Xmx192m", mainClass, arguments);
     }
 
-    /**
-     * Runs mqadmin and returns its output. Its exit code is always 0. mqadmin waits five seconds for a name server,
-     * including the time to load its own classes. This can be too short on a busy machine, so timeouts are retried.
-     */
+    /** Runs mqadmin once and returns its output. Its exit code is always 0. */
     public String mqadmin(String... arguments) throws IOException, InterruptedException {
         List<String> all = new ArrayList<>(Arrays.asList(arguments));
         all.addAll(1, List.of("-n", namesrvAddresses));
-        for (int attempt = 1; ; attempt++) {
-            String output = runToEnd(
-                    "mqadmin-" + ++toolCalls, "org.apache.rocketmq.tools.command.MQAdminStartup", TOOL_LIMIT, all);
-            if (attempt == TOOL_ATTEMPTS || !output.contains("RemotingTimeoutException")) {
-                return output;
-            }
-        }
+        return runToEnd("mqadmin-" + ++toolCalls, MQADMIN, TOOL_LIMIT, all);
     }
 
     /** Sends and receives {@code count} messages with a client and returns its output. */

@@ -29,7 +29,7 @@ public final class ApacheScripts {
         Path bin = Files.createDirectories(distribution.resolve("bin"));
         writeStartScript(bin, "namesrv", programs, home, "org.apache.rocketmq.namesrv.NamesrvStartup");
         writeStartScript(bin, "controller", programs, home, "org.apache.rocketmq.controller.ControllerStartup");
-        writeStartScript(bin, "admin", programs, home, "org.apache.rocketmq.tools.command.MQAdminStartup");
+        writeStartScript(bin, "admin", programs, home, ApachePeers.MQADMIN);
         Files.writeString(bin.resolve("mqshutdown"), SHUTDOWN.formatted(bin), StandardCharsets.UTF_8);
     }
 

@@ -35,7 +35,8 @@ final class PeerJars {
                         "PeerClient.java",
                         "PendingMessagesClient.java",
                         "SplitGroupClient.java",
-                        "TrafficClient.java"));
+                        "TrafficClient.java",
+                        "WarmMqadmin.java"));
     }
 
     /**
@@ -44,7 +45,11 @@ final class PeerJars {
     static String allProgramsClassPath(String version) throws IOException, InterruptedException {
         String profiles = version.startsWith("4.") ? "-Pfield" : "-Pfield,field-5";
         return classPath(
-                version, "all", "pom.xml", List.of(profiles), List.of("PeerClient.java", "TrafficClient.java"));
+                version,
+                "all",
+                "pom.xml",
+                List.of(profiles),
+                List.of("PeerClient.java", "TrafficClient.java", "WarmMqadmin.java"));
     }
 
     /** Returns the class path of a release with its broker container. */
@@ -54,7 +59,7 @@ final class PeerJars {
                 "container",
                 "pom.xml",
                 List.of("-Pcontainer"),
-                List.of("PeerClient.java", "TrafficClient.java"));
+                List.of("PeerClient.java", "TrafficClient.java", "WarmMqadmin.java"));
     }
 
     /** Returns the classes of the route watch. Like its jar, the watch is compiled against 5.3.3. */
