@@ -1,9 +1,12 @@
 package io.namesrv.system.field;
 
+import static io.namesrv.system.field.OffsetClients.BROADCASTING;
+import static io.namesrv.system.field.OffsetClients.PRODUCER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.namesrv.system.field.OffsetClients.Message;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.ApacheScripts;
 import io.namesrv.system.peers.BrokerSetup;
@@ -41,6 +44,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class PlannedWorkFieldTest {
     private static final Duration LIMIT = Duration.ofMinutes(3);
+
+    /** A topic that moves to the remaining broker with the recipe. */
+    private static final String MOVED = "moved";
+
+    /** A topic that gets more queues on the remaining broker with the recipe. */
+    private static final String GROWN = "orders";
+
+    /** A topic that moves in one step, which shows that the test can detect a loss. */
+    private static final String CONTROL = "control";
+
+    /** A consumer group that stops right after the new queues have become writable. */
+    private static final String STOPPING = "stopping";
+
+    /** A consumer group that does not run while the queues are added. */
+    private static final String ABSENT = "absent";
+
+    private static final List<String> GROUPS = List.of(BROADCASTING, STOPPING, ABSENT);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
@@ -100,41 +120,176 @@ final class PlannedWorkFieldTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4.9.7, ''", Clusters.NEWEST + ", tini"})
+    @CsvSource({"4.9.7, " + Clusters.NEWEST + ", ''", Clusters.NEWEST + ", 4.9.7, tini"})
     void broker_with_pending_messages_and_the_only_copy_of_topics_is_retired_without_a_loss_or_a_page(
-            String version, String init) throws Exception {
+            String version, String remainingVersion, String init) throws Exception {
         assumeTrue(init.isEmpty() || Programs.isOnPath(init), "needs " + init);
-        startBroker("4.9.7", "broker-a", 10911);
+        startBroker(remainingVersion, "broker-a", 10911);
         BrokerContainer retired = createBroker(version, "broker-b", 10921);
         retired.startBelow(init);
         servers.awaitAlive("broker-b/0");
+        createOnRetiredBroker("invoices");
+        OffsetClients clients = startOffsetClients(version);
         startTraffic("-b 10.2.0.11:10921");
         List<String> steps = List.copyOf(servers.blocksOf("operate.md", "Retire a broker"));
 
         assertThat(run("set +e\n" + steps.get(0) + "true")).containsPattern("(?m)^" + Clusters.TOPIC + " .* 1$");
-        run(steps.get(2));
+        addReadOnlyQueues();
+        run(steps.get(1) + "true");
         assertThat(servers.items("events?kind=perm_wiped"))
-                .as("drains before the topic has a copy")
+                .as("drains before the topics have a writable copy")
                 .isEmpty();
-        createTopic(steps.get(1).replace("invoices", Clusters.TOPIC));
+        openQueuesBetweenTwoPolls(clients);
+        createTopic(queueCommands(1).get(0).replace("invoices", Clusters.TOPIC));
         ChildProcess pending = sendPendingMessages(version);
-        createTopic(steps.get(1));
-        for (String command : steps.get(2).strip().lines().toList()) {
-            run(command);
-        }
+        createTopic(queueCommands(1).get(0));
+        assertThat(run(steps.get(1))).contains("success").doesNotContain("permWipeSticky");
         createOnRetiredBroker("%RETRY%new_consumer"); // would end a drain that is not sticky
+        clients.start(STOPPING);
+        clients.start(ABSENT, "-DconsumeFromWhere=CONSUME_FROM_FIRST_OFFSET");
         awaitPendingMessages(pending);
-        awaitNoDiff(steps.get(3).replace("GROUP", "traffic_consumer"));
-        awaitNoDiff(steps.get(3).replace("GROUP", "pending_consumer"));
+        for (String group : List.of("traffic_consumer", "pending_consumer", STOPPING, ABSENT)) {
+            awaitNoDiff(steps.get(2).replace("GROUP", group));
+        }
         assertThat(servers.items("events?kind=perm_restored")).isEmpty();
+        assertServiceOfRetiredBroker("drained");
 
         retired.stopWithHook(preStopHook());
         assertThat(servers.items("events?kind=broker_unregistered")).hasSize(3);
-        run(steps.get(4));
+        run(steps.get(3));
+        assertOnlyTheControlLosesMessages(clients, remainingVersion);
+        assertNoSettingIsSaved();
         assertNothingIsLost();
         assertPagesStay(0, Duration.ofMinutes(6));
-        servers.commandOnAll(steps.get(5).replace("mqnamesrv ", ""));
+        servers.commandOnAll(steps.get(4).replace("mqnamesrv ", ""));
         assertThat(servers.commandOnAll("status")).doesNotContain("broker-b");
+    }
+
+    @Test
+    void drain_for_a_retirement_works_with_accounts_and_reaches_a_server_that_was_down() throws Exception {
+        requireAccounts();
+        startBroker("4.9.7", "broker-a", 10911);
+        startBroker("4.9.7", "broker-b", 10921);
+        createTopic("mqadmin updateTopic -n \"$LIST\" -t invoices -c " + Clusters.CLUSTER);
+        List<String> steps = List.copyOf(servers.blocksOf("operate.md", "Retire a broker"));
+        String running = "10.0.0.1:9876;10.0.0.2:9876";
+        servers.stop(2);
+
+        assertThat(run("LIST='" + running + "'\n" + steps.get(1).strip() + " -n \"$LIST\""))
+                .contains("success");
+        servers.start(2);
+        servers.awaitAlive("broker-a/0", "broker-b/0");
+        createOnRetiredBroker("%RETRY%new_consumer"); // would end a drain that is not sticky
+        assertServiceOfRetiredBroker("drained");
+
+        run(steps.get(3));
+        assertServiceOfRetiredBroker("in_service");
+        assertNoSettingIsSaved();
+    }
+
+    /** Installs the accounts of {@code docs/security.md}. Only the brokers need no signature. */
+    private void requireAccounts() throws Exception {
+        Queue<String> blocks = servers.blocksOf("security.md", "Require accounts");
+        Files.writeString(root.resolve("namesrv_acl.yml"), blocks.remove().replace("\"*\"", "10.2.0.11"));
+        Files.copy(
+                Files.writeString(root.resolve("tools.yml"), blocks.remove()), root.resolve("operator/conf/tools.yml"));
+        servers.runAsRoot(blocks.remove());
+        servers.set(ProductionServers.SETTINGS, blocks.remove());
+        servers.restart();
+    }
+
+    private OffsetClients startOffsetClients(String version) throws Exception {
+        createOnRetiredBroker(MOVED);
+        createOnRetiredBroker(CONTROL);
+        createTopic("mqadmin updateTopic -n \"$LIST\" -b 10.2.0.11:10911 -t " + GROWN);
+        OffsetClients clients = new OffsetClients(
+                programs(version).on(servers.addHost("consumers", "10.3.1.1")),
+                processes,
+                List.of(MOVED, GROWN, CONTROL));
+        clients.start(PRODUCER);
+        clients.awaitQueues(PRODUCER, 3 * 8);
+        for (String group : GROUPS) {
+            clients.start(group);
+            clients.awaitQueues(group, 3 * 8);
+        }
+        clients.startCounting();
+        clients.process(ABSENT).terminate();
+        clients.process(ABSENT).awaitExit(LIMIT);
+        return clients;
+    }
+
+    /** Returns the two commands of a block of the recipe: for a new group, and for a group that has the topic. */
+    private List<String> queueCommands(int block) throws IOException {
+        return List.copyOf(servers.blocksOf("operate.md", "Add queues to a topic"))
+                .get(block)
+                .strip()
+                .lines()
+                .toList();
+    }
+
+    private void addReadOnlyQueues() throws Exception {
+        for (String topic : List.of("invoices", Clusters.TOPIC, MOVED)) {
+            createTopic(queueCommands(0).get(0).replace("invoices", topic));
+        }
+        createTopic(queueCommands(0).get(1));
+        assertPagesStay(0, Duration.ofMinutes(2)); // the wait of the recipe
+        assertThat(servers.items("problems"))
+                .as("only the risks from before the recipe")
+                .extracting(problem -> problem.get("check") + " " + problem.get("object"))
+                .containsOnly("topic_on_one_broker " + CONTROL, "topic_on_one_broker " + GROWN);
+        // A 5.x broker hides a missing offset while the first message is in the page cache, so check the offsets too.
+        assertThat(root.resolve("broker-" + Clusters.CLUSTER + "-broker-a-0/store/config/consumerOffset.json"))
+                .content()
+                .containsPattern(MOVED + "@" + STOPPING + "\":\\s*\\{([^:}]+:){8}")
+                .containsPattern(GROWN + "@" + STOPPING + "\":\\s*\\{([^:}]+:){16}");
+    }
+
+    /** Suspends the consumers, so that the producer always finds the writable queues first. Otherwise, this is a race. */
+    private void openQueuesBetweenTwoPolls(OffsetClients clients) throws Exception {
+        clients.awaitQueues(PRODUCER, 3 * 8);
+        clients.process(BROADCASTING).pause();
+        clients.process(STOPPING).pause();
+        createTopic(queueCommands(1).get(0).replace("invoices", MOVED));
+        createTopic(queueCommands(1).get(1));
+        createTopic("mqadmin updateTopic -n \"$LIST\" -b 10.2.0.11:10911 -t " + CONTROL + " -r 8 -w 8");
+        clients.awaitQueues(PRODUCER, 3 * 16);
+        clients.process(BROADCASTING).resume();
+        clients.process(STOPPING).kill();
+    }
+
+    private static void assertOnlyTheControlLosesMessages(OffsetClients clients, String remainingVersion)
+            throws InterruptedException {
+        assertThat(clients.process(PRODUCER).output()).as("failed sends").doesNotContain("Exception in thread");
+        for (String topic : List.of(MOVED, GROWN, CONTROL)) {
+            List<Message> sent = clients.sent(topic);
+            for (String group : GROUPS) {
+                List<Message> skipped = clients.awaitSkipped(group, sent);
+                String result = "newQueuesOn=%s topic=%s group=%s sent=%s skipped=%s"
+                        .formatted(remainingVersion, topic, group, sent.size(), skipped.size());
+                System.out.println(result);
+                if (!topic.equals(CONTROL) || group.equals(ABSENT)) {
+                    assertThat(skipped).as(result).isEmpty();
+                } else if (group.equals(BROADCASTING) || remainingVersion.startsWith("4.")) {
+                    // With 5.x, the loss of a clustering group depends on the page cache.
+                    assertThat(skipped).as(result).isNotEmpty();
+                }
+            }
+        }
+    }
+
+    private void assertServiceOfRetiredBroker(String state) throws InterruptedException {
+        assertThat(servers.commandOnAll("brokers broker-b").lines())
+                .filteredOn(line -> line.contains("10.2.0.11:10921"))
+                .hasSize(3)
+                .allMatch(line -> line.contains(state), state);
+    }
+
+    private void assertNoSettingIsSaved() {
+        for (int index = 0; index < 3; index++) {
+            Path home = servers.diskOf(index).resolve("var/lib/namesrv");
+            assertThat(home.resolve("changed.properties")).doesNotExist();
+            assertThat(home.resolve("namesrv/kvConfig.json")).content().doesNotContain("broker-b");
+        }
     }
 
     private void createOnRetiredBroker(String topic) throws InterruptedException {
@@ -147,7 +302,6 @@ final class PlannedWorkFieldTest {
     }
 
     private ChildProcess sendPendingMessages(String version) throws Exception {
-        createOnRetiredBroker("invoices");
         ChildProcess client = processes.add(programs(version)
                 .on(servers.operatorHost())
                 .startClient(
@@ -198,6 +352,7 @@ final class PlannedWorkFieldTest {
         BrokerSetup setup = BrokerSetup.master(Clusters.CLUSTER, name, port)
                 .with("brokerIP1", "10.2.0.11")
                 .with("bindAddress", "10.2.0.11")
+                .with("accessMessageInMemoryMaxRatio", "0") // 4.x treats each message as old, as after much traffic
                 .with("messageDelayLevel", "1s 1s 5s 5s 2m")
                 .with("transactionCheckInterval", "10000")
                 .with("transactionCheckMax", "100");
@@ -206,8 +361,7 @@ final class PlannedWorkFieldTest {
 
     /** The clients poll their routes at the default interval. */
     private void startTraffic(String placement) throws Exception {
-        assertThat(run("mqadmin updateTopic -n \"$LIST\" -t " + Clusters.TOPIC + " " + placement))
-                .contains("success");
+        createTopic("mqadmin updateTopic -n \"$LIST\" -t " + Clusters.TOPIC + " " + placement);
         traffic = Traffic.start(
                 programs("5.3.3").on(servers.addHost("clients", "10.3.0.1")).withJvmOptions("-DpollMillis=30000"),
                 "traffic");
@@ -216,7 +370,7 @@ final class PlannedWorkFieldTest {
 
     private String run(String commands) throws InterruptedException {
         return servers.operatorHost().run("""
-                export JAVA_HOME='%s' PATH='%s':$PATH LIST='%s'
+                export JAVA_HOME='%s' PATH='%s':$PATH LIST='%s' ROCKETMQ_HOME="$PWD/opt/namesrv"
                 mqadmin() { sh bin/mqadmin "$@"; }
                 %s""".formatted(
                         BuildPaths.jdk(), BuildPaths.home().resolve("bin"), ProductionServers.ADDRESSES, commands));

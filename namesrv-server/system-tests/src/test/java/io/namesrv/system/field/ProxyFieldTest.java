@@ -68,6 +68,8 @@ final class ProxyFieldTest {
                 assertThat(ApachePeers.grpc(directory)
                                 .run("grpc", "GrpcClient", "127.0.0.1:" + grpc, "GrpcTopic", "100"))
                         .contains("sent 100 of 100", "received 100 of 100");
+                assertThat(peers.mqadmin("consumerProgress", "-g", "grpc_consumer", "-t", "GrpcTopic"))
+                        .containsPattern("GrpcTopic +" + b.name() + " +\\d");
                 FieldReport.add(
                         "through the proxy; one of two masters is killed and restarted",
                         version,

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * no privileges, and disappears with its last process.
  */
 public final class NetworkNamespace {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final Map<String, String> ENVIRONMENT = Map.of("PATH", System.getenv("PATH") + ":/usr/sbin:/sbin");
     private static final String UNSHARE = "unshare --user --map-root-user --net";
 

@@ -32,6 +32,7 @@ final class PeerJars {
                 List.of(),
                 List.of(
                         "AccessClient.java",
+                        "OffsetClient.java",
                         "PeerClient.java",
                         "PendingMessagesClient.java",
                         "SplitGroupClient.java",
