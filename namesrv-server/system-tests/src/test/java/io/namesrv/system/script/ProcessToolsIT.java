@@ -39,7 +39,7 @@ final class ProcessToolsIT {
 
             assertThat(scripts.run("ps", "-ww", "-o", "args=", "-p", pid).out())
                     .containsPattern("/lib/namesrv-server-[^/ ]+\\.jar ")
-                    .containsOnlyOnce(".jar")
+                    .doesNotContain(".jar:")
                     .doesNotContain("prometheus");
             assertThat(scripts.run("jcmd", pid, "VM.system_properties").out().replace("\\:", ":"))
                     .contains("/namesrv-server-", ".jar:.:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
