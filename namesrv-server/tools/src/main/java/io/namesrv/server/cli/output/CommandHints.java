@@ -21,7 +21,9 @@ final class CommandHints {
             + Stream.of(SubCommand.values()).map(SubCommand::word).collect(Collectors.joining("|")) + ")\\b)");
 
     /** The suggested commands that query the admin server, with their arguments. */
-    private static final String QUERIES = "status|doctor|brokers|clients|events|dismiss(?: NAME)?|explain \\S+";
+    private static final String QUERIES = "status|doctor|brokers|clients|events|explain \\S+";
+
+    private static final Pattern LOOPBACK = Pattern.compile("(localhost|127\\.[0-9.]+|\\[::1]):[0-9]+");
 
     private final String program;
     private final String options;
@@ -37,7 +39,11 @@ final class CommandHints {
         this.options = serverOptions.stream()
                 .map(argument -> " " + TerminalText.escape(ShellQuoting.quote(argument)))
                 .collect(Collectors.joining());
-        String query = " (?>" + QUERIES + (serverOptions.contains("-c") ? "|check-config" : "") + ")";
+        // The advice is to run dismiss on each name server, so it must not always reach the same machine.
+        boolean remote =
+                serverOptions.contains("--admin") && serverOptions.stream().noneMatch(LOOPBACK.asMatchPredicate());
+        String query = " (?>" + QUERIES + (remote ? "" : "|dismiss(?: NAME)?")
+                + (serverOptions.contains("-c") ? "|check-config" : "") + ")";
         this.incompleteQuery = Pattern.compile(WORD_START + NAME + query + "(?!\\w| -)");
         this.completeQuery =
                 Pattern.compile("(?:see )?" + Pattern.quote(this.program) + query + Pattern.quote(options));
