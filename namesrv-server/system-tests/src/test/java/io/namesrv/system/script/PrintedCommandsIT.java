@@ -101,15 +101,15 @@ final class PrintedCommandsIT {
                 for (int i = 0; i < commands.size(); i++) {
                     String command = commands.get(i).replace(" NAME ", " broker-a ");
                     assertThat(command).containsPattern(" (--admin|--on|-n) 127.0.0.1:(?!1?9876\\b)");
-                    String expected = command.contains("--undo") ? "write permission restored" : "broker-a";
-                    String output = await(command)
-                            .atMost(Duration.ofMinutes(2))
-                            .until(
-                                    () -> scripts.run(atTerminalBeside(other, command))
-                                            .out(),
-                                    text -> text.contains(expected));
+                    String[] arguments = atTerminalBeside(other, command);
+                    // The checks need a moment to find the drain. Commands that change something run only once.
+                    String output = command.matches("namesrv (drain|dismiss) .*")
+                            ? scripts.run(arguments).out()
+                            : await(command)
+                                    .atMost(Duration.ofMinutes(2))
+                                    .until(() -> scripts.run(arguments).out(), text -> text.contains("broker-a"));
 
-                    assertThat(output).as(command).doesNotContain("--help");
+                    assertThat(output).as(command).contains(expectedOf(command)).doesNotContain("--help");
                     if (command.contains("--undo")) {
                         scripts.run(drain);
                     }
@@ -119,6 +119,14 @@ final class PrintedCommandsIT {
                 }
             }
         }
+    }
+
+    private static String expectedOf(String command) {
+        if (command.startsWith("namesrv drain")) {
+            return command.contains("--undo") ? "write permission restored" : "write permission removed";
+        }
+        // At the end of the demo, all brokers run.
+        return command.startsWith("namesrv dismiss") ? "no lost broker matches broker-a" : "broker-a";
     }
 
     /** Returns the arguments that run a command at a terminal, in the network namespace of a process. */
