@@ -56,7 +56,8 @@ find_java() {
 }
 
 # Prints the class path: the jars of this project, then the libraries, then $CLASSPATH. The order must not depend on the
-# locale, because a class data archive is only valid for the class path that it was made with.
+# locale, because a class data archive is only valid for the class path that it was made with. With the argument
+# "short", a wildcard replaces the libraries. The JVM expands it in any order.
 class_path() (
     # shellcheck disable=SC2030 # only this function needs the locale C
     LC_ALL=C
@@ -64,6 +65,10 @@ class_path() (
     for jar in "$lib"/namesrv-*.jar; do
         printf '%s:' "$jar"
     done
+    if [ "${1-}" = short ]; then
+        printf '%s' "$lib/*:${CLASSPATH-}"
+        return
+    fi
     for jar in "$lib"/*.jar; do
         case $jar in "$lib"/namesrv-*) ;; *) printf '%s:' "$jar" ;; esac
     done
@@ -71,8 +76,10 @@ class_path() (
 )
 
 # Checks whether the class path must be passed with -cp instead of CLASSPATH. An option of the user, also in a file, could
-# override the variable. The command bench starts other servers, which must not inherit these jars.
+# override the variable. The command bench starts other servers, which must not inherit these jars. The user's own
+# CLASSPATH stays unchanged, and its entries stay on the command line, where scripts can rely on them.
 needs_class_path_option() {
+    [ -z "${CLASSPATH-}" ] || return 0
     case "$*" in *'.NamesrvCli bench'*) return 0 ;; esac
     for option in $user_options; do
         case ${option#[\"\']} in
@@ -383,6 +390,7 @@ logging=logback.xml
 # On the command line, the names of the jars would make a script that stops Prometheus by name stop this process too.
 class_path=$(class_path)
 if needs_class_path_option "$@"; then
+    uses_archive || class_path=$(class_path short)
     set -- -cp "${class_path%:}" "$@"
 else
     export CLASSPATH="${class_path%:}"

@@ -7,6 +7,8 @@ import io.namesrv.system.support.Scripts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the programs with which the scripts of operators find, monitor and stop the server. */
 final class ProcessToolsIT {
@@ -30,19 +32,21 @@ final class ProcessToolsIT {
         }
     }
 
-    @Test
-    void process_list_names_no_library() throws Exception {
-        Scripts scripts = new Scripts(home).with("CLASSPATH", ".:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
+    @ParameterizedTest
+    @ValueSource(strings = {"", ".:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar"})
+    void process_list_names_no_library(String classPath) throws Exception {
+        Scripts scripts = new Scripts(home).with("CLASSPATH", classPath);
+        if (!classPath.isEmpty()) {
+            scripts.with("NAMESRV_WITHOUT_ARCHIVE", "yes"); // the archive needs the list of all jars
+        }
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
             daemon.awaitStarted();
             String pid = Long.toString(daemon.pid());
 
             assertThat(scripts.run("ps", "-ww", "-o", "args=", "-p", pid).out())
-                    .containsPattern("/lib/namesrv-server-[^/ ]+\\.jar ")
-                    .doesNotContain(".jar:")
-                    .doesNotContain("prometheus");
-            assertThat(scripts.run("jcmd", pid, "VM.system_properties").out().replace("\\:", ":"))
-                    .contains("/namesrv-server-", ".jar:.:/opt/jdk/lib/dt.jar:/opt/jdk/lib/tools.jar");
+                    .contains("/lib/namesrv-server-", classPath + " io.namesrv.server.NamesrvStartup")
+                    .doesNotContain("prometheus", "/lib/netty-");
+            assertThat(scripts.run("jcmd", pid, "VM.system_properties").out()).contains("/lib/netty-");
         }
     }
 

@@ -68,20 +68,19 @@ final class ScriptJvmIT {
     })
     void class_path_in_the_options_does_not_hide_the_server(String variable, String options) throws Exception {
         Path file = Files.writeString(home.resolve("options"), "-Djava.class.path=/opt/other.jar\n");
-        scripts.with(variable, options.replace("FILE", file.toString()));
+        scripts.without("CLASSPATH").with(variable, options.replace("FILE", file.toString()));
 
         assertThat(scripts.run("sh", "mqnamesrv", "-V").out()).startsWith("namesrv ");
     }
 
     @Test
-    void servers_that_the_benchmark_starts_inherit_only_the_class_path_of_the_user() throws Exception {
+    void servers_that_the_benchmark_starts_inherit_no_class_path() throws Exception {
         String jdk = FakeJdk.createIn(home);
         Files.writeString(Path.of(jdk, "bin/java"), "#!/bin/sh\necho \"$CLASSPATH\"\n");
 
-        assertThat(scripts.with("JAVA_HOME", jdk)
-                        .run("sh", "mqnamesrv", "bench")
-                        .out())
-                .isEqualTo(testClasses() + "\n");
+        scripts.without("CLASSPATH").with("JAVA_HOME", jdk);
+
+        assertThat(scripts.run("sh", "mqnamesrv", "bench").out()).isEqualTo("\n");
     }
 
     @Test
