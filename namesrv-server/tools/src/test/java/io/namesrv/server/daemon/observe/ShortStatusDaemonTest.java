@@ -74,6 +74,15 @@ class ShortStatusDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void rejected_brokers_are_not_counted_as_lost() throws Exception {
+        daemon.register(broker(1, "orders"), broker(2, "orders"));
+        daemon.request(broker(1, "orders").with("bodyCrc32", 1).register());
+        daemon.request(broker(2, "orders").with("bodyCrc32", 1).register());
+
+        awaitStatus("OUTAGE", "broker_rejected", "\nbrokers   2 (ALIVE 2)\n");
+    }
+
+    @Test
     void master_that_has_become_a_slave_is_not_counted_as_lost() throws Exception {
         daemon.register(
                 broker(1, "orders"), broker(2, "orders"), broker(1, "orders").id(1));
