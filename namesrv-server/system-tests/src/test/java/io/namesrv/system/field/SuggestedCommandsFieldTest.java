@@ -180,6 +180,8 @@ final class SuggestedCommandsFieldTest {
         for (int server = 0; server < 3; server++) {
             int index = server;
             await().atMost(LIMIT).until(() -> ask(index, "brokers").matches("(?s).*10.2.0.7:\\d+ +ALIVE.*"));
+            // The latest comparison with the peers can be older than the restart.
+            awaitChecks(index, checks -> !checks.contains("peer_brokers_differ"));
             assertThat(ask(index, "doctor")).doesNotContain("field-c/0");
         }
         stop(broker);
