@@ -178,13 +178,16 @@ public final class DynamicConfig implements AutoCloseable {
         NamesrvConfig next = current.with(changes);
         SortedMap<String, String> texts = new TreeMap<>();
         changes.forEach((name, setting) -> texts.put(name, setting.text()));
+        boolean mayClaim = ownership.mayClaim(); // before the file is created
         try {
             lock.requireWritable();
             PropertiesFile.save(file, texts);
         } catch (IOException e) {
             throw new ConfigException("the settings could not be saved, nothing was changed: " + e.getMessage(), e);
         }
-        ownership.claim();
+        if (mayClaim) {
+            ownership.claim();
+        }
         publish(next);
         return texts;
     }

@@ -44,10 +44,18 @@ final class SavedSettingsOwnership {
                         + " and restart this server)");
     }
 
-    /** Records that this server has saved the file. A failure is only logged, because the change is already on disk. */
+    /**
+     * Returns whether this server becomes the owner if it saves the file now. A second server owns only a file that it
+     * creates, because an existing one can contain what the first server has saved with a release without owners.
+     */
+    boolean mayClaim() {
+        return isDefaultPath && !(ownership.isMarkedAsSecond() && Files.exists(file));
+    }
+
+    /** Records this server as the owner. A failure is only logged, because the change is already on disk. */
     void claim() {
         try {
-            if (isDefaultPath && !ownership.isOwner()) {
+            if (!ownership.isOwner()) {
                 ownership.claim();
             }
         } catch (IOException e) {
