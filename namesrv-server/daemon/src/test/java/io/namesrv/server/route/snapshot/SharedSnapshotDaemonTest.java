@@ -157,6 +157,18 @@ final class SharedSnapshotDaemonTest {
     }
 
     @Test
+    void first_server_does_not_load_the_routes_that_have_replaced_its_snapshot_without_owner() throws Exception {
+        startAnother(secondPort).close();
+        daemon.stop();
+        Files.delete(file("routes.owner"));
+        daemon.restart();
+        daemon.register(numbered(2));
+
+        assertThat(groupsAfterRestartOn(secondPort)).containsExactly("b2");
+        assertThat(groupsAfterRestartOn(firstPort)).isEmpty();
+    }
+
+    @Test
     void owner_that_can_be_neither_read_nor_written_prevents_no_start() throws Exception {
         daemon.stop();
         Files.delete(file("routes.owner"));
