@@ -182,17 +182,6 @@ class BrokerDepartureTest {
     }
 
     @Test
-    void heartbeat_does_not_change_the_connection_of_a_broker() {
-        tables.register(master(), CONNECTION);
-        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
-        tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).dataVersion();
-
-        tables.routes.connectionClosed(Set.of(CONNECTION));
-
-        assertThat(tables.members(BROKER)).isEmpty();
-    }
-
-    @Test
     void closing_a_connection_without_brokers_has_no_effect() {
         tables.register(master(), CONNECTION);
         QueryResults before = tables.queryAll();

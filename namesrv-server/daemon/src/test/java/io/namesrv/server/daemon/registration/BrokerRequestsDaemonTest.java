@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.RouteTableDump;
@@ -188,6 +189,18 @@ final class BrokerRequestsDaemonTest {
                 .isEqualTo(Reply.SUCCESS);
 
         assertThat(daemon.dumpTables()).isEqualTo(tablesBefore);
+    }
+
+    @Test
+    void heartbeats_on_another_connection_do_not_move_the_broker_to_it() throws Exception {
+        try (DaemonConnection registered = daemon.connect()) {
+            TestDaemon.register(registered, master());
+
+            assertThat(daemon.request(master().heartbeat())).isEqualTo(Reply.SUCCESS);
+            assertThat(daemon.request(master().queryDataVersion()).code()).isZero();
+        }
+
+        daemon.awaitGroupRemoved("b1");
     }
 
     @Test
