@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the HTTP API and every command of the distribution with a real broker. */
+/** Tests the HTTP API and the everyday commands with a real broker. */
 @Tag("interop")
 final class OperatorsInteropTest {
     private static final String CLUSTER = "OperatedCluster";
@@ -70,7 +70,7 @@ final class OperatorsInteropTest {
     }
 
     @Test
-    void real_broker_appears_in_the_http_api_and_in_every_command(
+    void real_broker_appears_in_the_http_api_and_in_listings_and_can_be_drained(
             @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
         adminPort = FreePorts.forServer();
         Map<String, String> settings = Map.of("adminPort", Integer.toString(adminPort));
