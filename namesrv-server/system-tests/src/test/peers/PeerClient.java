@@ -3,9 +3,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.client.common.ClientErrorCode;
 import org.apache.rocketmq.client.consumer.DefaultMQPushConsumer;
 import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
+import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.SendStatus;
@@ -14,10 +16,11 @@ import org.apache.rocketmq.common.message.Message;
 
 /**
  * A producer and a consumer that know only the address of a name server and the name of a topic: {@code PeerClient
- * NAMESRV TOPIC COUNT}. Compiles with every tested release of Apache's client.
+ * NAMESRV TOPIC COUNT}. Sends each message once, and exits with 1 unless all arrive. Compiles with every
+ * tested release of Apache's client.
  */
 public final class PeerClient {
-    private static final int ATTEMPTS = 20;
+    private static final int ROUTE_ATTEMPTS = 20;
 
     /** Much longer than needed. With the default, a client that starts on a busy machine gives up too early. */
     private static final int API_TIMEOUT_MILLIS = 20_000;
@@ -45,12 +48,22 @@ public final class PeerClient {
         DefaultMQProducer producer = new DefaultMQProducer("interop_producer");
         producer.setNamesrvAddr(namesrv);
         producer.setMqClientApiTimeout(API_TIMEOUT_MILLIS);
-        producer.setSendMsgTimeout(5000);
+        producer.setSendMsgTimeout(API_TIMEOUT_MILLIS);
+        producer.setRetryTimesWhenSendFailed(0); // a retry at another broker would hide a wrong route
         producer.start();
         for (int i = 0; i < count; i++) {
             String body = "message " + i + " of " + run;
-            if (send(producer, new Message(topic, body.getBytes(StandardCharsets.UTF_8)), brokers)) {
-                sent.add(body);
+            Message message = new Message(topic, body.getBytes(StandardCharsets.UTF_8));
+            try {
+                SendResult result = i == 0 ? sendFirst(producer, message) : producer.send(message);
+                if (result.getSendStatus() == SendStatus.SEND_OK) {
+                    brokers.add(result.getMessageQueue().getBrokerName());
+                    sent.add(body);
+                } else {
+                    System.out.println(result);
+                }
+            } catch (Exception e) {
+                e.printStackTrace(System.out);
             }
         }
         System.out.println("sent " + sent.size() + " of " + count + " to " + brokers);
@@ -66,24 +79,17 @@ public final class PeerClient {
         Runtime.getRuntime().halt(sent.size() == count && received.equals(sent) ? 0 : 1);
     }
 
-    /** Sends a message. Retries, because the route of a new topic is not available immediately. */
-    private static boolean send(DefaultMQProducer producer, Message message, Set<String> brokers)
-            throws InterruptedException {
-        for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+    /** Sends a message as soon as its topic has a route. A new topic does not have one immediately. */
+    private static SendResult sendFirst(DefaultMQProducer producer, Message message) throws Exception {
+        for (int attempt = 1; ; attempt++) {
             try {
-                SendResult result = producer.send(message);
-                if (result.getSendStatus() == SendStatus.SEND_OK) {
-                    brokers.add(result.getMessageQueue().getBrokerName());
-                    return true;
+                return producer.send(message);
+            } catch (MQClientException e) {
+                if (e.getResponseCode() != ClientErrorCode.NOT_FOUND_TOPIC_EXCEPTION || attempt == ROUTE_ATTEMPTS) {
+                    throw e;
                 }
-                System.out.println(result);
-            } catch (InterruptedException e) {
-                throw e;
-            } catch (Exception e) {
-                System.out.println(e);
             }
             Thread.sleep(500);
         }
-        return false;
     }
 }
