@@ -279,6 +279,22 @@ export function problemLines(checks) {
   return [others.length < checks.length && outageLine(outage()), others.map(problemLine)];
 }
 
+/** Draws the first unavailable topics, with a link to the others. */
+function unavailableTopicsLine() {
+  const check = problems().find(({name}) => name === 'topic_unavailable');
+  if (!check) return null;
+  // A finding is about one topic, or about the groups of its affected topics.
+  const names = new Set(check.findings.flatMap(({object, affected}) => (affected.length > 0 ? affected : [object])));
+  const links = [...names].slice(0, DETAILS_MAX).map(topicLink);
+  const omitted = check.unavailableTopics - links.length;
+  return h.p(
+    {class: 'unavailable', 'data-key': 'unavailable'},
+    h.b(checkTitle(check.name), t`: `),
+    list(links),
+    omitted > 0 && [' · ', h.a({href: '#/checks', class: 'nowrap'}, t`${number(omitted)} more`)],
+  );
+}
+
 /** Draws the summary of an outage without its headline, which is the heading of the page. */
 export const outageCard = ({cause, since, evidence, routing, advice, commands}) =>
   card(
@@ -288,6 +304,7 @@ export const outageCard = ({cause, since, evidence, routing, advice, commands}) 
       h.h2(outageBadge(), ' ', phrase(cause)),
       h.p(phrase(evidence), ' ', h.small({class: 'nowrap'}, t`since ${time(since)}`)),
       routing.text !== '' && h.p(phrase(routing)),
+      unavailableTopicsLine(),
     ),
     h.dl(h.dt(t`Action`), h.dd(phrase(advice))),
     commandBlock(commands, t`Brokers`),
