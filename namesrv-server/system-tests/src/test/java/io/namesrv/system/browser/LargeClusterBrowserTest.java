@@ -135,7 +135,7 @@ class LargeClusterBrowserTest {
         browser.click("option[value=c2]");
         browser.awaitText("No matching brokers.");
         browser.click("option[value=alive]");
-        assertThat(browser.text("td:first-child")).isEqualTo("b1/0 master");
+        assertThat(browser.text("td:first-child")).isEqualTo("b1/0 (master)");
     }
 
     /** Replaces the brokers by 200 others, and returns the connection of those in one zone. */

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The overview: headline, clusters and brokers. */
 @Tag("browser")
@@ -63,6 +65,24 @@ class OverviewBrowserTest {
         assertThat(browser.text("[data-key*=c2]")).contains("b2", "Alive").doesNotContain("b1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"en, master (ID 0), slave (ID 1)", "zh-CN, Master（ID 0）, Slave（ID 1）"})
+    void broker_ids_are_labelled_as_ids(String language, String masterLabel, String slaveLabel) throws Exception {
+        daemon.register(master(), slave());
+        browser.languages(language);
+
+        browser.open("");
+        browser.awaitText(masterLabel, slaveLabel);
+
+        browser.open("#/broker/b1");
+        browser.awaitHeading("b1");
+        assertThat(browser.text("td:first-child").lines()).startsWith(masterLabel, slaveLabel);
+
+        browser.open("#/topic/t1");
+        browser.awaitText(TestBroker.SLAVE_ADDR);
+        assertThat(browser.text(".address > :first-child").lines()).containsExactly("ID 0", "ID 1");
+    }
+
     @Test
     void broker_without_heartbeats_is_late_then_lost_until_it_registers_again() throws Exception {
         daemon.with("checksSilenced", "server_degraded:scanner").restart(); // the clock jumps
@@ -77,7 +97,7 @@ class OverviewBrowserTest {
         assertThat(browser.text(".card")).containsOnlyOnce("The heartbeat of b2/0");
         assertThat(browser.text(".card.error")).startsWith("Outage ").contains("since 20", "Action");
         assertThat(browser.text("#state")).isEqualTo("Outage");
-        assertThat(browser.text(".member")).containsPattern("^0 master\n\\d+ s\nLate");
+        assertThat(browser.text(".member")).containsPattern("^master \\(ID 0\\)\n\\d+ s\nLate");
 
         clock.advance(46_000);
         daemon.register(master());

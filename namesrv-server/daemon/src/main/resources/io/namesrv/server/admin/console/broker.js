@@ -1,6 +1,6 @@
 import {badge, button, duration, h, nameText, table, time, topicLink, url, withSize} from './dom.js';
 import {eventTable, folded} from './events.js';
-import {groupBadge, heartbeat, legend, setBrokers, updateBars} from './heartbeat.js';
+import {groupBadge, heartbeat, legend, roleAndId, setBrokers, updateBars} from './heartbeat.js';
 import {t} from './language.js';
 
 import {groupByCheck, pageOf, problemCard, problems} from './problems.js';
@@ -15,7 +15,7 @@ function memberDetails(name, {members, topics}) {
   return [
     legend(),
     table(t`Brokers`, members, member => member.id, [
-      [t`Broker`, member => `${member.id} ${member.role}`],
+      [t`Broker`, roleAndId],
       [t`Release`, member => member.release ?? t`unknown`],
       [t`Timeout`, member => duration(member.timeoutMs), 'n'],
       [t`Data version`, member => `${member.dataVersion.counter}`, 'n'],

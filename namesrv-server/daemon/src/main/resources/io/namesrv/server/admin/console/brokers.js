@@ -1,6 +1,6 @@
 import {getAll} from './api.js';
 import {badge, brokerLink, compareNames, copyable, h, nameText, number, table, time} from './dom.js';
-import {allBrokers, groupBadge, isAffected, isDrained, lastSeen, setBrokers} from './heartbeat.js';
+import {allBrokers, groupBadge, isAffected, isDrained, lastSeen, roleName, setBrokers} from './heartbeat.js';
 import {detail, t} from './language.js';
 
 const PAGE_SIZE = 25;
@@ -22,7 +22,7 @@ const removedTime = removal => time(removal.lastSeen ?? removal.at);
 
 const brokerTable = brokers =>
   table(t`Brokers`, brokers, broker => broker.key, [
-    [t`Broker`, broker => [brokerLink(broker.name), `/${broker.id} `, broker.role]],
+    [t`Broker`, broker => [brokerLink(broker.name), `/${broker.id}`, t` (${roleName(broker)})`]],
     [t`Cluster`, broker => [nameText(broker.cluster), broker.zone && [' ', h.small(broker.zone)]], 'whole-name'],
     [t`Address`, broker => copyable(broker.addr, t`address`)],
     [t`Release`, broker => broker.release],

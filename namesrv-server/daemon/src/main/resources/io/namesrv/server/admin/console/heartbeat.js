@@ -116,7 +116,14 @@ export const legend = () =>
 /** Formats the time since the last heartbeat of a broker. */
 export const lastSeen = item => duration(age(brokers.get(keyOf(item))));
 
-/** Shows one broker: its id and role, the bar and its state, and on request its address. */
+const ROLES = {master: t`master`, slave: t`slave`, none: t`no role`};
+
+export const roleName = ({role}) => ROLES[role];
+
+/** Labels a member of a group. A number before the role would read like a count. */
+export const roleAndId = item => t`${roleName(item)} (ID ${item.id})`;
+
+/** Shows one broker: its role and ID, the bar and its state, and on request its address. */
 export function heartbeat(item, showAddress) {
   const broker = brokers.get(keyOf(item));
   const [tone, text] = status(broker);
@@ -128,7 +135,7 @@ export function heartbeat(item, showAddress) {
   const fill = h.rect({class: 'fill', width: width(broker), height: '100%'});
   return h.li(
     {'data-key': keyOf(item), class: `member ${tone}`},
-    h.span({class: 'role', title: item.addr}, `${item.id} ${item.role}`),
+    h.span({class: 'role', title: item.addr}, roleAndId(item)),
     h.svg({class: 'bar', role: 'img', 'aria-label': label(broker)}, fill, ticks),
     h.span({class: 'age'}, duration(age(broker))),
     badge(tone, text),

@@ -24,7 +24,8 @@ import {topicClients} from './usage.js';
 
 const permission = perm => [perm & 4 && t`read`, perm & 2 && t`write`].filter(Boolean).join('/') || t`none`;
 
-const address = ([id, text]) => h.div({class: 'address'}, `${id} `, copyable(text, t`address of id ${id}`));
+const address = ([id, text]) =>
+  h.div({class: 'address'}, h.span({class: 'nowrap'}, t`ID ${id}`), copyable(text, t`address of id ${id}`));
 
 const queuePermission = ({perm, declaredPerm}) => [
   permission(perm),
