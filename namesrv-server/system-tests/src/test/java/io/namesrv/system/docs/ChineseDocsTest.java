@@ -48,6 +48,7 @@ class ChineseDocsTest {
                         "operate.md",
                         "upgrade.md",
                         "failures.md",
+                        "limits.md",
                         "checks.md",
                         "commands.md",
                         "troubleshooting.md",
