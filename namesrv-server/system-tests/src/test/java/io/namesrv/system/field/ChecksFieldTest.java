@@ -133,6 +133,59 @@ final class ChecksFieldTest {
         }
     }
 
+    /** Follows "Add queues to a topic" in {@code docs/operate.md}, and takes step 1 back once. */
+    @ParameterizedTest
+    @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
+    void no_send_fails_when_a_suggested_command_is_adapted_to_the_recipe_for_new_queues(String version)
+            throws Exception {
+        try (Processes processes = new Processes()) {
+            NamesrvProcess namesrv =
+                    processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", Integer.toString(adminPort))));
+            ApachePeers peers = ApachePeers.of(version, directory, namesrv.address());
+            processes.add(peers.startBroker(a));
+            processes.add(peers.startBroker(b));
+            Clusters.awaitRegistered(namesrv, a, b);
+            Clusters.updateTopic(a, "Shared", 4, 6);
+            Clusters.updateTopic(b, "Shared", 4, 6);
+            Clusters.updateTopic(a, Clusters.TOPIC, 4, 6);
+            String suggested =
+                    awaitFindings("topic_on_one_broker " + Clusters.TOPIC).get(0);
+            assertThat(suggested).contains("-p 6", "-c " + Clusters.CLUSTER);
+            String stepThree = suggested.replace("-c " + Clusters.CLUSTER, "-b " + b.address());
+            String stepOne = stepThree.replace("-p 6", "-p 4");
+
+            changeSecondGroup(peers, stepOne, "R");
+            assertSendsReach(peers, a.name());
+            assertThat(peers.mqadmin("consumerProgress", "-g", "interop_consumer"))
+                    .contains("#Diff")
+                    .containsPattern(Clusters.TOPIC + " +field-a +\\d");
+
+            changeSecondGroup(peers, stepOne.replace("-p 4", "-p 0"), "none");
+            assertSendsReach(peers, a.name());
+
+            changeSecondGroup(peers, stepOne, "R");
+            changeSecondGroup(peers, stepThree, "RW");
+            assertSendsReach(peers, a.name(), b.name());
+            awaitFindings();
+            namesrv.stopCleanly();
+        }
+    }
+
+    /** Runs a command, and waits until the route shows this permission for the second group. */
+    private void changeSecondGroup(ApachePeers peers, String command, String permission) throws Exception {
+        fix(peers, List.of(command));
+        CliInvocation cli = new CliInvocation(directory).with("adminPort", adminPort);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(cli.run("route", Clusters.TOPIC).out())
+                        .containsPattern("field-b +4 +4 +" + permission + "\\s"));
+    }
+
+    /** Starts a new producer, because a running one could still use the previous route. */
+    private static void assertSendsReach(ApachePeers peers, String... groups) throws Exception {
+        assertThat(peers.sendAndReceive(Clusters.TOPIC, 16))
+                .contains("sent 16 of 16 to " + List.of(groups), "received 16 of 16");
+    }
+
     private static void put(NamesrvProcess namesrv, String namespace, String key, String value) {
         RawQuery request = RawQuery.of(100, Map.of("namespace", namespace, "key", key, "value", value));
         assertThat(namesrv.send(request).code()).isZero();
