@@ -71,6 +71,10 @@ class LargeClusterBrowserTest {
                         "z/0 · 10.0.0.1:10911 · Unregistered",
                         DRAINED + "/0 · " + DRAINED + ".brokers.mq.svc.example.test:10911 · Drained");
 
+        browser.open("#/brokers?q=z%2F");
+        browser.awaitText("z/1");
+        assertThat(browser.text("td:first-child").lines()).containsExactly("z/0", "z/1 (slave)");
+
         browser.open("#/brokers?q=z%2F1");
         browser.awaitText("z/1");
         assertThat(browser.text("[data-label='Clients can send']")).isEqualTo("no");
