@@ -10,9 +10,9 @@ import java.util.Optional;
 /**
  * Records which name server has written a data file. Unlike a {@link DataFileLock}, the record outlasts the process.
  *
- * <p>{@code name.owner} contains the name of the last writer. A different name alone does not prove a different server,
- * because an operator can change the port of a server. A server that runs beside another one therefore marks itself
- * with the empty file {@code name.second-SERVER}.
+ * <p>{@code name.owner} contains the name of the owner, which is normally the last writer. A different name alone does
+ * not prove a different server, because an operator can change the port of a server. A server that runs beside another
+ * one therefore marks itself with the empty file {@code name.second-SERVER}.
  */
 public final class FileOwnership {
     private static final int NAME_MAX = 150;
@@ -34,7 +34,7 @@ public final class FileOwnership {
         return AtomicFile.sibling(file, ".owner");
     }
 
-    /** Returns the name of the last writer; empty if none is recorded, as for the files of earlier releases. */
+    /** Returns the name of the owner; empty if none is recorded, as for the files of earlier releases. */
     public Optional<String> owner() {
         try {
             return AtomicFile.forNewFile(ownerFile()).readRaw().map(content -> new String(content, UTF_8).strip());
@@ -43,12 +43,12 @@ public final class FileOwnership {
         }
     }
 
-    /** Returns whether the last writer had the name of this server. */
+    /** Returns whether the owner has the name of this server. */
     public boolean isOwner() {
         return owner().filter(server::equals).isPresent();
     }
 
-    /** Records this server as the last writer. The caller must hold the lock of the data file. */
+    /** Records this server as the owner. The caller must hold the lock of the data file. */
     public void claim() throws IOException {
         AtomicFile.forNewFile(ownerFile()).write((server + "\n").getBytes(UTF_8));
     }
@@ -62,7 +62,7 @@ public final class FileOwnership {
         return Files.exists(secondMark());
     }
 
-    /** Returns the view of the last writer; empty if it is not recorded, or had the name of this server. */
+    /** Returns the view of the owner; empty if it is not recorded, or has the name of this server. */
     public Optional<FileOwnership> otherOwner() {
         return owner().filter(owner -> !owner.equals(server)).map(owner -> new FileOwnership(file, owner));
     }

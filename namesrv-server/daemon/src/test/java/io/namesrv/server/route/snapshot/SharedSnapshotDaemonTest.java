@@ -161,7 +161,7 @@ final class SharedSnapshotDaemonTest {
         startAnother(secondPort).close();
         daemon.stop();
         Files.delete(file("routes.owner"));
-        daemon.restart();
+        assertThat(groupsAfterRestartOn(secondPort)).isEmpty();
         daemon.register(numbered(2));
 
         assertThat(groupsAfterRestartOn(secondPort)).containsExactly("b2");
