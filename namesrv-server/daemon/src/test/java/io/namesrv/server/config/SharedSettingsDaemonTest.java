@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.NamesrvController;
 import io.namesrv.server.support.DaemonConnection;
+import io.namesrv.server.support.ManualJobs;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
@@ -89,6 +90,20 @@ final class SharedSettingsDaemonTest {
         save("slowRequestMillis=600");
 
         assertThat(settingsAfterRestartOn(firstPort)).contains(FIRST_SETTING);
+    }
+
+    @Test
+    void upgraded_server_keeps_its_settings_when_the_previous_owner_of_the_snapshot_starts_right_after_it()
+            throws Exception {
+        try (ManualJobs jobs = new ManualJobs(daemon.with("listenPort", secondPort))) {
+            daemon.with("listenPort", firstPort);
+            upgradeFirstServer();
+            assertThat(updateAtSecondServer()).isEqualTo(Reply.SUCCESS); // before the first server writes a snapshot
+            jobs.restart();
+            assertThat(updateAtSecondServer()).isEqualTo(Reply.SUCCESS);
+
+            assertThat(settingsAfterRestartOn(firstPort)).contains(FIRST_SETTING);
+        }
     }
 
     @Test

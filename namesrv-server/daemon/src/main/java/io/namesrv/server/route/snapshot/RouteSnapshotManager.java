@@ -214,6 +214,9 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
      */
     public void markServing() {
         serving = true;
+        if (isActive()) {
+            ownership.replaceOtherOwner();
+        }
         ownership.markIfSecond(this::hasOwnBrokers);
     }
 

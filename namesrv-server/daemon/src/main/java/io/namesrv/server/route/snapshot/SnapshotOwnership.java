@@ -78,7 +78,7 @@ public final class SnapshotOwnership {
      * Makes this server the owner. Must be called before each write. A foreign snapshot is deleted first, so that neither a
      * crash nor the fallback to an older file can make it the snapshot of this server.
      */
-    void claim() throws IOException {
+    synchronized void claim() throws IOException {
         if (isOwner()) {
             return;
         }
@@ -94,6 +94,20 @@ public final class SnapshotOwnership {
             }
         }
         ownership.claim();
+    }
+
+    /**
+     * Replaces another owner without waiting for the first write. If that server started in between, it would mistake
+     * this one for its previous process, and would not mark itself as second.
+     */
+    void replaceOtherOwner() {
+        try {
+            if (ownership.otherOwner().isPresent()) {
+                claim();
+            }
+        } catch (IOException | RuntimeException ignored) {
+            // The first write claims the directory again, and reports the failure.
+        }
     }
 
     /** Leaves the marks if another server has the lock. Call this method regularly while the port is open. */
