@@ -40,8 +40,9 @@ final class SavedSettingsOwnership {
                 .otherOwner()
                 .filter(owner -> owner.isMarkedAsSecond() || ownership.isMarkedAsSecond())
                 .map(owner -> file + " is not used, because the name server at " + owner.server() + " has saved it (set"
-                        + " configStorePath to another path; to use the file, delete " + ownership.ownerFile()
-                        + " and restart this server)");
+                        + " configStorePath to another path; to use the file, remove the other server's settings from it,"
+                        + " replace the content of " + ownership.ownerFile() + " with " + ownership.server()
+                        + ", and restart this server)");
     }
 
     /**

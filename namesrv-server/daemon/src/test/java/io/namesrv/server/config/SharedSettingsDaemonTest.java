@@ -69,8 +69,9 @@ final class SharedSettingsDaemonTest {
     private String rejectionBecauseOf(int ownerPort) {
         return "the settings could not be saved, nothing was changed: " + file()
                 + " is not used, because the name server at 127.0.0.1:" + ownerPort
-                + " has saved it (set configStorePath to another path; to use the file, delete " + file()
-                + ".owner and restart this server)";
+                + " has saved it (set configStorePath to another path; to use the file, remove the other server's"
+                + " settings from it, replace the content of " + file() + ".owner with 127.0.0.1:"
+                + (ownerPort == firstPort ? secondPort : firstPort) + ", and restart this server)";
     }
 
     @Test
@@ -127,7 +128,7 @@ final class SharedSettingsDaemonTest {
         assertThat(settingsAfterRestartOn(secondPort)).contains(SECOND_SETTING);
     }
 
-    /** Follows the advice of {@code docs/upgrade.md} for a file that "is not used". */
+    /** Follows the advice of the warning and of {@code docs/upgrade.md} for a file that "is not used". */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void server_keeps_its_settings_after_the_operator_names_it_as_the_owner(boolean wasSecond) throws Exception {
