@@ -81,9 +81,7 @@ final class RouteRestore {
     }
 
     static boolean hasNames(Broker broker) {
-        return !broker.clusterName().isEmpty()
-                && !broker.brokerName().isEmpty()
-                && !broker.brokerAddr().isEmpty();
+        return !broker.brokerName().isEmpty() && !broker.brokerAddr().isEmpty();
     }
 
     /** Creates the entry of a broker that has not registered at this server. */

@@ -46,7 +46,6 @@ public final class RouteInvariants {
 
     private void clustersAndGroupsAgree() {
         tables.clusterAddrTable.forEach((cluster, names) -> {
-            require(!cluster.isEmpty(), "cluster without a name", names);
             require(!names.isEmpty(), "cluster without broker groups", cluster);
             for (String name : names) {
                 boolean matches = tables.group(name)

@@ -54,7 +54,6 @@ class RouteInvariantsTest {
     @SuppressWarnings("deprecation")
     static Stream<Arguments> violations() {
         return Stream.of(
-                violation("cluster without a name", t -> t.clusterAddrTable.put("", new TreeSet<>(Set.of(BROKER)))),
                 violation("broker group without a name", t -> t.brokerAddrTable.put("", groupWithoutName(MASTER_ADDR))),
                 violation("broker without an address", t -> t.brokerAddrTable.put("", groupWithoutName(""))),
                 violation("topic without a name", t -> t.topicQueueTable.getOrAdd("")),

@@ -24,6 +24,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the bodies of responses. JSON can be standard JSON, or the dialect of fastjson with unquoted keys. Unknown
@@ -44,13 +45,17 @@ public final class ResponseBodyParser {
         String[] orderTopicConf = {""};
         Map<String, Consumer<JsonReader>> readers = Map.of(
                 "queueDatas", json -> readElements(json, () -> queues.add(readQueue(json))),
-                "brokerDatas", json -> readElements(json, () -> readGroup(json, "", groups)),
+                "brokerDatas", json -> readElements(json, () -> readGroup(json, null, groups)),
                 "filterServerTable", json -> readEntries(json, addr -> filterServers.put(addr, readStrings(json))),
                 "orderTopicConf", json -> orderTopicConf[0] = json.string(),
                 "topicQueueMappingByBroker",
                         json -> readEntries(
                                 json, broker -> mappings.put(broker, TopicJson.readMapping(json, () -> {}))));
         readObject(body, Set.of("queueDatas", "brokerDatas"), readers);
+        if (queues.stream().anyMatch(queue -> queue.brokerName().isEmpty())
+                && groups.stream().noneMatch(group -> group.brokerName().isEmpty())) {
+            throw missingName();
+        }
         return new TopicRoute(
                         new TopicRouteData(
                                 List.copyOf(queues),
@@ -78,7 +83,7 @@ public final class ResponseBodyParser {
     /** Parses the response to code 901 (GET_BROKER_MEMBER_GROUP). Empty if the group has no members. */
     public static Optional<BrokerData> memberGroup(byte[] body) {
         List<BrokerData> groups = new ArrayList<>();
-        readObject(body, Set.of(), Map.of("brokerMemberGroup", json -> readGroup(json, "", groups)));
+        readObject(body, Set.of(), Map.of("brokerMemberGroup", json -> readGroup(json, null, groups)));
         return groups.stream().findFirst();
     }
 
@@ -112,8 +117,7 @@ public final class ResponseBodyParser {
 
     private static QueueData readQueue(JsonReader json) {
         QueueData queue = TopicJson.readQueue(json);
-        requireName(queue.brokerName());
-        if (List.of(queue.readQueueNums(), queue.writeQueueNums(), queue.perm(), queue.topicSysFlag())
+        if (List.of(queue.readQueueNums(), queue.writeQueueNums(), queue.topicSysFlag())
                 .contains(TopicJson.OUT_OF_RANGE)) {
             throw new JsonFormatException("malformed JSON: queueDatas has a number that exceeds 32 bits");
         }
@@ -122,9 +126,9 @@ public final class ResponseBodyParser {
 
     /**
      * Reads a broker group. Ignores groups without an address: Apache's name servers can contain such groups after they
-     * rejected a broker.
+     * rejected a broker. They also accept a group whose name is empty.
      */
-    private static void readGroup(JsonReader json, String defaultName, List<BrokerData> groups) {
+    private static void readGroup(JsonReader json, @Nullable String defaultName, List<BrokerData> groups) {
         String cluster = "";
         String brokerName = defaultName;
         SortedMap<Long, String> addrs = new TreeMap<>();
@@ -141,16 +145,17 @@ public final class ResponseBodyParser {
                 default -> json.skip();
             }
         }
-        if (!addrs.isEmpty()) {
-            groups.add(new BrokerData(cluster, requireName(brokerName), addrs, enableActingMaster, zoneName));
+        if (addrs.isEmpty()) {
+            return;
         }
+        if (brokerName == null) {
+            throw missingName();
+        }
+        groups.add(new BrokerData(cluster, brokerName, addrs, enableActingMaster, zoneName));
     }
 
-    private static String requireName(String brokerName) {
-        if (brokerName.isEmpty()) {
-            throw new JsonFormatException("malformed JSON: a broker without a name");
-        }
-        return brokerName;
+    private static JsonFormatException missingName() {
+        return new JsonFormatException("malformed JSON: a broker without a name");
     }
 
     private static long brokerId(String name) {

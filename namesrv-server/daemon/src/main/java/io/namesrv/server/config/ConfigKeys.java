@@ -130,8 +130,8 @@ public final class ConfigKeys {
     public static final ConfigKey<Strictness> NAME_CHECK = key(
                     "nameCheck", oneOf(Strictness.class, "warn", "strict"), "warn")
             .affects(Effect.SOME_RESPONSES)
-            .doc("Which names of topics, brokers and clusters are valid. warn: all names that are not "
-                    + "blank and contain no control characters, with a warning in the log for unusual names. "
+            .doc("Which names of topics, brokers and clusters are valid. warn: all names that can be "
+                    + "stored and served safely, with a warning in the log for unusual names. "
                     + "strict: only names that consist of the characters % | A-Z a-z 0-9 _ - + . : @ #.");
     public static final ConfigKey<Strictness> ORDER_CONF_CHECK = key(
                     "orderConfCheck", oneOf(Strictness.class, "warn", "strict"), "warn")

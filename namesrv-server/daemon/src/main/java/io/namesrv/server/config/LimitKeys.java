@@ -104,13 +104,13 @@ public final class LimitKeys {
                     + "topicsMax. Brokers and their known topics may exceed the limit by 25 %. The memory is "
                     + "estimated: about 200 bytes for each topic, 30 bytes for each broker group that has the topic, "
                     + "and 150 bytes if no other topic of the group has the same queues and permission.");
-    public static final ConfigKey<Integer> TOPIC_NAME_MAX = key("topicNameMax", LIMIT, 512)
+    public static final ConfigKey<Integer> TOPIC_NAME_MAX = key("topicNameMax", LIMIT, 1024)
             .doc("Maximum length of a topic name in bytes. Topics with longer names are ignored.");
-    public static final ConfigKey<Integer> BROKER_NAME_MAX = key("brokerNameMax", LIMIT, 255)
+    public static final ConfigKey<Integer> BROKER_NAME_MAX = key("brokerNameMax", LIMIT, 1024)
             .doc("Maximum length of a broker name in bytes. A registration with a longer broker name is rejected.");
-    public static final ConfigKey<Integer> CLUSTER_NAME_MAX = key("clusterNameMax", LIMIT, 255)
+    public static final ConfigKey<Integer> CLUSTER_NAME_MAX = key("clusterNameMax", LIMIT, 1024)
             .doc("Maximum length of a cluster name in bytes. A registration with a longer cluster name is rejected.");
-    public static final ConfigKey<Integer> ADDRESS_MAX = key("addressMax", LIMIT, 255)
+    public static final ConfigKey<Integer> ADDRESS_MAX = key("addressMax", LIMIT, 1024)
             .doc("Maximum length of a broker address in bytes. A registration with a longer address is rejected.");
 
     // Key/value settings

@@ -26,8 +26,11 @@ public record EventDetails(
         @Nullable String reason,
         @Nullable QueueData queues) {
 
-    /** The maximum length of each text field in characters. Longer texts are truncated. */
-    private static final int TEXT_MAX = 512;
+    /**
+     * The maximum length of each text field in characters. Longer texts are truncated. Names and addresses must fit,
+     * because lost brokers and removed topics are found by the values in their events.
+     */
+    private static final int TEXT_MAX = 1024;
 
     /**
      * A member of a broker group.

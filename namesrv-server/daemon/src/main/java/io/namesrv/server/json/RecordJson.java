@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,6 +94,9 @@ public final class RecordJson {
     /** The nesting that {@link #parse} accepts. */
     public static final int PARSE_DEPTH_MAX = 256;
 
+    /** JSON allows these characters without an escape, but terminals obey some, and readers split lines at others. */
+    private static final Pattern RAW_CONTROL = Pattern.compile("[\\x7F-\\x9F\\u2028\\u2029]");
+
     private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
@@ -103,14 +107,27 @@ public final class RecordJson {
         return TIME_FORMAT.format(time);
     }
 
-    /** Returns one line of JSON in UTF-8. */
+    /** Returns one line of JSON in UTF-8, without raw control characters. */
     public static byte[] encode(Object value) {
-        return JSON.toJSONBytes(toTree(value), Feature.WriteNulls);
+        byte[] json = JSON.toJSONBytes(toTree(value), Feature.WriteNulls);
+        for (byte character : json) {
+            if (character < 0 || character == 0x7F) {
+                return escapeControls(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);
+            }
+        }
+        return json;
     }
 
-    /** Returns one line of JSON. */
+    /** Returns one line of JSON, without raw control characters. */
     public static String toText(Object value) {
-        return JSON.toJSONString(toTree(value), Feature.WriteNulls);
+        return escapeControls(JSON.toJSONString(toTree(value), Feature.WriteNulls));
+    }
+
+    private static String escapeControls(String json) {
+        return RAW_CONTROL
+                .matcher(json)
+                .replaceAll(
+                        control -> "\\\\u%04x".formatted((int) control.group().charAt(0)));
     }
 
     private static @Nullable Object toTree(@Nullable Object value) {

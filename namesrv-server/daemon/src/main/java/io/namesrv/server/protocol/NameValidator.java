@@ -1,6 +1,5 @@
 package io.namesrv.server.protocol;
 
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.internal.Utf8;
@@ -12,6 +11,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.config.Strictness;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,22 +22,22 @@ import org.slf4j.LoggerFactory;
  * Validates names, addresses and queue numbers. The check methods return the reason if a value is invalid, and an empty
  * {@code Optional} if it is valid.
  *
- * <p>Names of topics, brokers and clusters must not be blank or too long, and must not contain control characters. With
- * {@code nameCheck=strict}, names may contain only {@code % | A-Z a-z 0-9 _ - + . : @ #}. With {@code nameCheck=warn},
- * the default, names with other characters are accepted, as in NameServer 5.3.3. Such names are logged at a limited
- * rate.
+ * <p>Only what cannot be stored or served safely is invalid, because Apache's server accepts any text. A broker reads
+ * its file as Latin-1, and a remark or a tab after a value belongs to the value. A Chinese remark therefore yields the
+ * control characters 0x80 to 0x9F, and up to six bytes of UTF-8 for each of its characters.
+ *
+ * <p>With {@code nameCheck=strict}, names may contain only {@code % | A-Z a-z 0-9 _ - + . : @ #}. With
+ * {@code nameCheck=warn}, the default, names with other characters are logged at a limited rate.
  */
 public final class NameValidator {
     /** The maximum size, in UTF-8 bytes, of texts without a configurable limit, such as zone names. */
-    private static final int TEXT_MAX = 255;
+    private static final int TEXT_MAX = 1024;
 
     private static final int QUEUES_MAX = 65536;
     private static final String PUNCTUATION = "%|_-+.:@#";
     private static final boolean[] STANDARD = standardCharacters();
-
-    /** A host without blanks, optionally in brackets, and a port. */
-    private static final Pattern ADDRESS =
-            Pattern.compile("(?:\\[[^\\[\\]\\p{javaWhitespace}]+]|[^\\[\\]\\p{javaWhitespace}]+):([0-9]{1,5})");
+    private static final Optional<String> BLANK = Optional.of("is blank");
+    private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})");
 
     private static final Logger log = LoggerFactory.getLogger(NameValidator.class);
 
@@ -57,7 +57,15 @@ public final class NameValidator {
     }
 
     public Optional<String> checkTopic(String name) {
-        return checkName(name, topicMax, "topicNameMax");
+        return name.isBlank() ? BLANK : checkName(name, topicMax, "topicNameMax");
+    }
+
+    /**
+     * Returns the topics that have a name. A broker registers a topic that is named after its cluster, and Apache's
+     * server lists it even if that name is empty.
+     */
+    public static List<String> namedTopics(List<String> topics) {
+        return topics.stream().filter(topic -> !topic.isBlank()).toList();
     }
 
     /**
@@ -69,19 +77,17 @@ public final class NameValidator {
     }
 
     public Optional<String> checkBroker(String name) {
-        return checkName(name, brokerMax, "brokerNameMax");
+        return name.isBlank() ? BLANK : checkName(name, brokerMax, "brokerNameMax");
     }
 
+    /** Checks the name of a cluster. It can be empty, for example if a variable in a template was not set. */
     public Optional<String> checkCluster(String name) {
-        return checkName(name, clusterMax, "clusterNameMax");
+        return strict && name.isBlank() ? BLANK : checkName(name, clusterMax, "clusterNameMax");
     }
 
     private Optional<String> checkName(String name, int maxBytes, String key) {
         if (isStandardName(name) && name.length() <= maxBytes) {
             return Optional.empty();
-        }
-        if (name.isBlank()) {
-            return Optional.of("is blank");
         }
         Optional<String> reason = checkText(name, maxBytes, " (" + key + ")");
         if (reason.isPresent()) {
@@ -133,12 +139,19 @@ public final class NameValidator {
         return checkTopic(mapping.topic()).or(() -> checkText(mapping.scope()));
     }
 
-    /**
-     * Checks a text without a configurable limit, such as a zone name. The text may have at most 255 bytes, and must
-     * not contain control characters or unpaired surrogates.
-     */
+    /** Checks a text without a configurable limit, such as a zone name. */
     public Optional<String> checkText(String text) {
         return checkText(text, TEXT_MAX, "");
+    }
+
+    /**
+     * Returns a name or an address for a report. A valid text stays unchanged, so that it matches the route tables. Any
+     * other text is escaped and truncated.
+     */
+    public static String sanitizeIfInvalid(String text) {
+        boolean valid =
+                text.length() <= TEXT_MAX && checkText(text, TEXT_MAX, "").isEmpty();
+        return valid ? text : UntrustedText.sanitizeForLog(text);
     }
 
     /**
@@ -150,8 +163,8 @@ public final class NameValidator {
     private static Optional<String> checkText(String text, int maxBytes, String limit) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
-            if (Character.isISOControl(c)) {
-                return Optional.of("contains a control character");
+            if (isForbiddenControl(c)) {
+                return Optional.of("contains a control character (U+%04X)".formatted((int) c));
             }
             if (Character.isHighSurrogate(c) && i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1))) {
                 i++;
@@ -164,29 +177,35 @@ public final class NameValidator {
                 : Optional.empty();
     }
 
+    /** Returns whether a character is a control character that no name, address or other text of a broker may contain. */
+    public static boolean isForbiddenControl(int c) {
+        return (c < ' ' && c != '\t' && c != '\r') || c == 0x7F;
+    }
+
     /**
-     * Checks an address of the form {@code host:port}. The host is a name or an IPv4 or IPv6 address. Brackets around
-     * an IPv6 address are optional.
+     * Checks that an address ends in {@code :PORT}. The host can be any text: a slave replicates even if nobody can
+     * connect to it, but only while it can register.
      */
     public Optional<String> checkAddress(String address) {
-        Matcher parts = ADDRESS.matcher(address);
         return checkText(address, addressMax, " (addressMax)").or(() -> {
-            int port = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
-            return port >= 1 && port <= 65535 ? Optional.empty() : Optional.of("is not host:port");
+            Matcher digits = PORT.matcher(address).region(Math.max(0, address.lastIndexOf(':')), address.length());
+            int port = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
+            return port >= 1 && port <= 65535
+                    ? Optional.empty()
+                    : Optional.of("is not host:port (expected: a port of 1..65535 at the end)");
         });
     }
 
-    /** Checks the numbers of queues, the permission and the system flags of a topic on one broker. */
-    public Optional<String> checkQueues(int readQueueNums, int writeQueueNums, int perm, int topicSysFlag) {
+    /** Checks the numbers of queues and the system flags of a topic on one broker. Every permission is valid. */
+    public Optional<String> checkQueues(int readQueueNums, int writeQueueNums, int topicSysFlag) {
         if (readQueueNums < 0 || readQueueNums > QUEUES_MAX) {
             return Optional.of("readQueueNums is out of range 0.." + QUEUES_MAX);
         }
         if (writeQueueNums < 0 || writeQueueNums > QUEUES_MAX) {
             return Optional.of("writeQueueNums is out of range 0.." + QUEUES_MAX);
         }
-        if (perm < 0 || perm > PermName.MAX) {
-            return Optional.of("perm is out of range 0.." + PermName.MAX);
-        }
-        return topicSysFlag == TopicJson.OUT_OF_RANGE ? Optional.of("topicSysFlag exceeds 32 bits") : Optional.empty();
+        return topicSysFlag == TopicJson.OUT_OF_RANGE
+                ? Optional.of("perm or topicSysFlag exceeds 32 bits")
+                : Optional.empty();
     }
 }

@@ -19,6 +19,11 @@ public final class ZoneNames {
      * Other names stay unchanged, as in the routes of Apache's server.
      */
     public static String read(String stated) {
-        return stated.chars().anyMatch(Character::isISOControl) ? UserText.strip(stated) : stated;
+        long controls = countControls(stated);
+        return controls > 0 && countControls(UserText.strip(stated)) < controls ? UserText.strip(stated) : stated;
+    }
+
+    private static long countControls(String text) {
+        return text.chars().filter(Character::isISOControl).count();
     }
 }

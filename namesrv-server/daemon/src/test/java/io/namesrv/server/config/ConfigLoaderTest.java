@@ -121,10 +121,10 @@ class ConfigLoaderTest {
                 .isEqualTo(new RouteTableLimits(50_000_000, 1_000_000, 10_000, 1000, 64, 1000, 16L << 30));
         assertThat(loaded.config().kvLimits()).isEqualTo(new KVConfigManager.Limits(1000, 100_000, 4 << 20, 64 << 20));
         assertThat(loaded.config().get(ConfigKeys.NAME_CHECK)).isEqualTo(Strictness.WARN);
-        assertThat(loaded.config().get(LimitKeys.TOPIC_NAME_MAX)).isEqualTo(512);
-        assertThat(loaded.config().get(LimitKeys.BROKER_NAME_MAX)).isEqualTo(255);
-        assertThat(loaded.config().get(LimitKeys.CLUSTER_NAME_MAX)).isEqualTo(255);
-        assertThat(loaded.config().get(LimitKeys.ADDRESS_MAX)).isEqualTo(255);
+        assertThat(loaded.config().get(LimitKeys.TOPIC_NAME_MAX)).isEqualTo(1024);
+        assertThat(loaded.config().get(LimitKeys.BROKER_NAME_MAX)).isEqualTo(1024);
+        assertThat(loaded.config().get(LimitKeys.CLUSTER_NAME_MAX)).isEqualTo(1024);
+        assertThat(loaded.config().get(LimitKeys.ADDRESS_MAX)).isEqualTo(1024);
     }
 
     @Test

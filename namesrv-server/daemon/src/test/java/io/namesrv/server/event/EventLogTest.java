@@ -136,8 +136,8 @@ class EventLogTest {
                 .broker("c".repeat(10_000), "b", 0, "a")
                 .by("p");
 
-        assertThat(details.text()).hasSize(512);
-        assertThat(details.cluster()).hasSize(512);
+        assertThat(details.text()).hasSize(1024);
+        assertThat(details.cluster()).hasSize(1024);
     }
 
     @Test

@@ -30,7 +30,9 @@ class NameValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"../../etc/passwd", "${jndi:x}", "<script>", "主题", "a b", "😀"})
+    @ValueSource(
+            strings = {"../../etc/passwd", "${jndi:x}", "<script>", "主题", "a b", "😀", "a\t# b", "a\r", "a\u0080\u009f"
+            })
     void non_standard_names_are_logged_or_rejected_in_strict_mode(String name) {
         try (LogLines log = new LogLines(NameValidator.class)) {
             assertThat(warn.checkTopic(name)).isEmpty();
@@ -44,14 +46,17 @@ class NameValidatorTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "\t"})
-    void blank_names_are_invalid(String name) {
+    void only_a_cluster_can_have_a_blank_name(String name) {
         assertInvalid(name, "is blank");
+        assertThat(warn.checkBroker(name)).contains("is blank");
+        assertThat(warn.checkCluster(name)).isEmpty();
+        assertThat(strict.checkCluster(name)).contains("is blank");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a\nb", "a\rb", "a\u001b[2J", "a\u0000", "a\u007f", "a\u0085"})
-    void control_characters_are_invalid(String name) {
-        assertInvalid(name, "contains a control character");
+    @ValueSource(strings = {"000A", "001B", "0000", "000C", "007F"})
+    void other_control_characters_are_invalid(String code) {
+        assertInvalid("a" + (char) Integer.parseInt(code, 16), "contains a control character (U+" + code + ")");
     }
 
     @ParameterizedTest
@@ -67,10 +72,12 @@ class NameValidatorTest {
 
     @Test
     void lengths_are_counted_in_bytes() {
-        assertThat(warn.checkTopic("t".repeat(512))).isEmpty();
-        assertThat(warn.checkTopic("t".repeat(513))).contains("has more than 512 bytes (topicNameMax)");
-        assertThat(warn.checkBroker("é".repeat(127))).isEmpty();
-        assertThat(warn.checkBroker("é".repeat(128))).contains("has more than 255 bytes (brokerNameMax)");
+        assertThat(warn.checkTopic("t".repeat(1024))).isEmpty();
+        assertThat(warn.checkTopic("t".repeat(1025))).contains("has more than 1024 bytes (topicNameMax)");
+        assertThat(warn.checkBroker("é".repeat(512))).isEmpty();
+        assertThat(warn.checkBroker("é".repeat(513))).contains("has more than 1024 bytes (brokerNameMax)");
+        assertThat(warn.checkText("é".repeat(512))).isEmpty();
+        assertThat(warn.checkText("é".repeat(513))).contains("has more than 1024 bytes");
     }
 
     @Test
@@ -89,53 +96,57 @@ class NameValidatorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"10.0.0.1:10911", "broker-a.example:1", "[::1]:65535", "::1:10911", "fe80::1%eth0:1"})
-    void host_and_port_is_a_valid_address(String address) {
+    @ValueSource(
+            strings = {
+                "10.0.0.1:10911",
+                "broker-a.example:1",
+                "[::1]:65535",
+                "::1:10911",
+                "fe80::1%eth0:1",
+                ":1",
+                "localhost :1",
+                "10.0.0.1\t# see: [\u009c]:1",
+                "[::1:1"
+            })
+    void any_text_that_ends_in_a_port_is_a_valid_address(String address) {
         assertThat(warn.checkAddress(address)).isEmpty();
+        assertThat(strict.checkAddress(address)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "",
-                "nonsense",
-                ":1",
-                "a:",
-                "a:0",
-                "a:65536",
-                "999.1.1.1:99999",
-                "a b:1",
-                "10.0.0.1:1\nx",
-                "[::1",
-                "[::1:1",
-                "::1]:1",
-                "[]:1",
-                "a:+1",
-                "a:1 ",
-                "[a]b:1",
-                "[[a]:1",
-                "a:000001"
-            })
-    void other_texts_are_invalid_addresses(String address) {
-        assertThat(warn.checkAddress(address))
-                .contains(address.contains("\n") ? "contains a control character" : "is not host:port");
+            strings = {"", "nonsense", "10911", "a:", "a:0", "a:65536", "[::1]", "a:+1", "a:1 ", "a:1\r", "a:000001"})
+    void address_without_a_port_is_invalid(String address) {
+        assertThat(warn.checkAddress(address)).contains("is not host:port (expected: a port of 1..65535 at the end)");
     }
 
     @Test
-    void queue_numbers_and_permissions_out_of_range_are_invalid() {
-        assertThat(warn.checkQueues(0, 65536, 15, 0)).isEmpty();
-        assertThat(warn.checkQueues(-1, 0, 6, 0)).contains("readQueueNums is out of range 0..65536");
-        assertThat(warn.checkQueues(0, 65537, 6, 0)).contains("writeQueueNums is out of range 0..65536");
-        assertThat(warn.checkQueues(1, 1, 16, 0)).contains("perm is out of range 0..15");
-        assertThat(warn.checkQueues(1, 1, -1, 0)).contains("perm is out of range 0..15");
-        assertThat(warn.checkQueues(1, 1, 6, TopicJson.OUT_OF_RANGE)).contains("topicSysFlag exceeds 32 bits");
+    void address_with_a_line_feed_is_invalid() {
+        assertThat(warn.checkAddress("a\nb:1")).contains("contains a control character (U+000A)");
+    }
+
+    @Test
+    void only_invalid_texts_are_escaped_for_a_report() {
+        String longest = "a\t\u009c" + "x".repeat(1020);
+
+        assertThat(NameValidator.sanitizeIfInvalid(longest)).isEqualTo(longest);
+        assertThat(NameValidator.sanitizeIfInvalid("x".repeat(1025))).isEqualTo("x".repeat(253) + "...");
+        assertThat(NameValidator.sanitizeIfInvalid("a\u001b")).isEqualTo("a\\u001B");
+    }
+
+    @Test
+    void queue_numbers_out_of_range_are_invalid() {
+        assertThat(warn.checkQueues(0, 65536, 0)).isEmpty();
+        assertThat(warn.checkQueues(-1, 0, 0)).contains("readQueueNums is out of range 0..65536");
+        assertThat(warn.checkQueues(0, 65537, 0)).contains("writeQueueNums is out of range 0..65536");
+        assertThat(warn.checkQueues(1, 1, TopicJson.OUT_OF_RANGE)).contains("perm or topicSysFlag exceeds 32 bits");
     }
 
     @Test
     void mapping_with_invalid_names_or_negative_numbers_is_invalid() {
         assertThat(warn.checkMapping(mapping("T", "__global__", 4, 0, 0))).isEmpty();
         assertThat(warn.checkMapping(mapping("", "__global__", 4, 0, 0))).contains("is blank");
-        assertThat(warn.checkMapping(mapping("T", "a\nb", 4, 0, 0))).contains("contains a control character");
+        assertThat(warn.checkMapping(mapping("T", "a\nb", 4, 0, 0))).contains("contains a control character (U+000A)");
         assertThat(warn.checkMapping(mapping("T", "__global__", -7, 0, 0))).contains("contains a number out of range");
         assertThat(warn.checkMapping(mapping("T", "__global__", 4, -1, 0))).contains("contains a number out of range");
         assertThat(warn.checkMapping(mapping("T", "__global__", 4, 0, -5))).contains("contains a number out of range");

@@ -49,8 +49,10 @@ public record TestBroker(
 
         private String json() {
             // Tests register very many topics, and String.formatted is slow.
-            return "\"" + name + "\":{\"order\":false,\"perm\":" + perm + ",\"readQueueNums\":" + read
-                    + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + name + "\",\"topicSysFlag\":" + sysFlag
+            String escaped = name.replace("\t", "\\t").replace("\r", "\\r");
+            return "\"" + escaped + "\":{\"order\":false,\"perm\":" + perm + ",\"readQueueNums\":" + read
+                    + ",\"topicFilterType\":\"SINGLE_TAG\",\"topicName\":\"" + escaped + "\",\"topicSysFlag\":"
+                    + sysFlag
                     + ",\"writeQueueNums\":" + write + "}";
         }
     }

@@ -5,9 +5,12 @@ import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.server.process.ShellQuoting;
+import io.namesrv.server.protocol.NameEscapes;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.LargeCluster;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.SloppyFile;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Broker and topic names with markup, control characters and special words. Peers can choose any name. */
@@ -109,6 +113,31 @@ class HostileNamesBrowserTest {
         browser.awaitHeading("Brokers");
         assertThat(browser.text("td:first-child a").lines()).containsExactlyInAnyOrder(name.shown(), "b2");
         assertNoOverflow();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void group_from_a_sloppy_file_can_be_selected_and_dismissed(SloppyFile file) throws Exception {
+        TestBroker broker = master().cluster("").name(file.read("b1"));
+        daemon.register(broker, TestBroker.numbered(2));
+        browser.open("#/brokers?q=b1");
+        browser.awaitText(TestBroker.ADDR);
+
+        browser.click("td:first-child a");
+        browser.awaitText("Recent events", "Search topics");
+        assertNoOverflow();
+        browser.click("a[href*='topics?broker']");
+        browser.awaitText("t1", "t2", "read/write");
+        assertThat(browser.text("tbody")).doesNotContain("t2a");
+
+        daemon.request(broker.unregister());
+        browser.open("#/checks");
+        browser.awaitText("mqnamesrv dismiss");
+        String command = (String)
+                browser.script(
+                        "return [...document.querySelectorAll('.copy code')].map(code => code.innerText).find(text => text.includes('dismiss'))");
+        assertThat(command)
+                .isEqualToIgnoringCase("mqnamesrv dismiss " + ShellQuoting.quote(NameEscapes.escape(broker.name())));
     }
 
     private void assertNoOverflow() {

@@ -19,6 +19,7 @@ import static io.namesrv.server.support.Request.route;
 
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.SloppyFile;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.system.peers.NamesrvProcess;
@@ -29,6 +30,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -46,8 +49,11 @@ final class ApacheComparisonTest {
     private static final long SEED = Long.getLong("comparison.seed", 1);
     private static final int STEPS = Integer.getInteger("comparison.steps", 400);
 
-    /** No two names share a hash bucket ("Order of brokers"). Their order in a route is not alphabetical. */
-    private static final List<String> GROUPS = List.of("broker-a", "broker-b", "broker-c", "broker-d", "RaftNode01");
+    /**
+     * No two names share a hash bucket ("Order of brokers"). Their order in a route is not alphabetical. With the groups
+     * from sloppy files, there are fewer than 12.
+     */
+    private static final List<String> GROUPS = List.of("broker-a", "broker-b", "broker-c", "RaftNode01");
 
     private static final List<String> TOPICS = List.of("orders", "payment-events", "%RETRY%billing", "%DLQ%billing");
     private static final List<String> ZONES = List.of("east", "west");
@@ -90,15 +96,20 @@ final class ApacheComparisonTest {
         try (NamesrvProcess apache = new NamesrvUnderTest(version).start(directory, Map.of());
                 NamesrvProcess ours = NamesrvProcess.start(directory);
                 ComparedConnection client = new ComparedConnection(ours, apache)) {
-            for (int i = 0; i < GROUPS.size(); i++) {
+            String otherCluster = pick(List.of(SloppyFile.values())).read("OtherCluster");
+            for (int i = 0; i < GROUPS.size() + SloppyFile.values().length; i++) {
+                boolean sloppy = i >= GROUPS.size();
+                String host = "127.0.1." + (i + 1);
                 // All members of a group have the same zone and flag (bug 16).
                 TestBroker template = TestBroker.master()
-                        .cluster(i < 3 ? "DefaultCluster" : "OtherCluster")
-                        .name(GROUPS.get(i))
+                        .cluster(i < 3 ? "DefaultCluster" : otherCluster)
+                        .name(sloppy ? drawName(SloppyFile.values()[i - GROUPS.size()]) : GROUPS.get(i))
                         .with("enableActingMaster", i % 2 == 0)
                         .with("__ZONE_NAME", pick(ZONES));
-                groups.add(
-                        new ComparedGroup(template, "127.0.1." + (i + 1), () -> new ComparedConnection(ours, apache)));
+                groups.add(new ComparedGroup(
+                        template,
+                        sloppy ? pick(List.of(SloppyFile.values())).read(host) : host,
+                        () -> new ComparedConnection(ours, apache)));
             }
             for (int step = 1; step <= STEPS; step++) {
                 Change change = pick(List.of(Change.values()));
@@ -109,6 +120,20 @@ final class ApacheComparisonTest {
             }
             ours.stopCleanly();
         }
+    }
+
+    /** Returns a name from a sloppy file that shares no hash bucket with another group. */
+    private String drawName(SloppyFile file) {
+        Set<Integer> used = groups.stream().map(group -> bucketOf(group.name())).collect(Collectors.toSet());
+        return random.ints(1000, 0, 1000)
+                .mapToObj(number -> file.read("broker-" + number))
+                .filter(name -> !used.contains(bucketOf(name)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int bucketOf(String name) {
+        return (name.hashCode() ^ (name.hashCode() >>> 16)) & 15;
     }
 
     private void apply(Change change, ComparedGroup group, ComparedConnection client) throws Exception {
@@ -188,7 +213,7 @@ final class ApacheComparisonTest {
     private Topic randomTopic() {
         String name = pick(TOPICS);
         return new Topic(
-                name, random.nextInt(1, 9), random.nextInt(1, 9), pick(List.of(6, 6, 4, 2)), TOPICS.indexOf(name));
+                name, random.nextInt(1, 9), random.nextInt(1, 9), pick(List.of(6, 6, 4, 2, 246)), TOPICS.indexOf(name));
     }
 
     private Request keyRequest(int code) {

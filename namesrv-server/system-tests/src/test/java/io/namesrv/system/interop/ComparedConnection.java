@@ -23,10 +23,12 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * Sends each request to namesrv and to Apache NameServer, and fails if their responses differ. It allows only the
@@ -45,6 +47,8 @@ final class ComparedConnection implements Closeable {
             GET_HAS_UNIT_SUB_TOPIC_LIST,
             GET_HAS_UNIT_SUB_UNUNIT_TOPIC_LIST);
 
+    private static final Pattern NON_ASCII_ESCAPE = Pattern.compile("\\\\u(?!00[0-7])(\\p{XDigit}{4})");
+
     /** The parts of a response that must be equal. */
     private record Response(
             int code,
@@ -56,6 +60,7 @@ final class ComparedConnection implements Closeable {
             String body) {
         static Response of(Request request, Frame frame) {
             boolean sort = UNORDERED.contains(request.code()) && !frame.body().isEmpty();
+            String body = decodeEscapes(frame.body());
             return new Response(
                     frame.code(),
                     frame.language(),
@@ -64,8 +69,14 @@ final class ComparedConnection implements Closeable {
                             ? ""
                             : frame.remark().replace("/faq/", "/bestPractice/06FAQ"),
                     frame.fields(),
-                    frame.body().length(),
-                    sort ? Json.sorted(frame.body()) : frame.body());
+                    body.length(),
+                    sort ? Json.sorted(body) : body);
+        }
+
+        private static String decodeEscapes(String json) {
+            return NON_ASCII_ESCAPE
+                    .matcher(json)
+                    .replaceAll(escape -> Character.toString(HexFormat.fromHexDigits(escape.group(1))));
         }
     }
 

@@ -110,7 +110,8 @@ final class ComparedGroup implements Closeable {
             member.connection().close();
         }
         try (ComparedConnection client = connector.call()) {
-            client.awaitBody(memberQuery(), body -> !body.contains(member.address()));
+            client.awaitBody(
+                    memberQuery(), body -> !body.contains(member.address().replaceFirst("(?s).*:", ":") + '"'));
         }
         member.connection().close();
         members.remove(id);

@@ -26,6 +26,7 @@ import io.namesrv.server.cli.command.SyncCommand;
 import io.namesrv.server.cli.command.TopicsCommand;
 import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.config.SpellingSuggestion;
+import io.namesrv.server.protocol.NameEscapes;
 import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.SubCommand;
 import java.io.PrintWriter;
@@ -89,7 +90,8 @@ public final class NamesrvCli {
         }
         // Creating only the command that runs keeps the start fast.
         CommandLine commands = commandLine(cliContext, command.map(List::of).orElse(List.of(SubCommand.values())));
-        int exitCode = configure(commands, cliContext.terminal()).execute(args);
+        String[] unescaped = Stream.of(args).map(NameEscapes::unescape).toArray(String[]::new);
+        int exitCode = configure(commands, cliContext.terminal()).execute(unescaped);
         boolean written = cliContext.terminal().flush();
         return exitCode == ExitCode.SUCCESS && !written ? ExitCode.FAILURE : exitCode;
     }

@@ -100,11 +100,16 @@ public final class BrokerDrain implements AutoCloseable {
         return DrainedGroups.query(initial, unreliableBrokers());
     }
 
-    /** Splits the arguments that are lists of names. The name of a registered or {@code drained} group stays whole. */
-    public List<String> split(List<String> arguments, Set<String> drained) {
+    /** Returns the groups that have lost their brokers. */
+    public Set<String> lostGroups() {
+        return unreliableBrokers().lostGroups();
+    }
+
+    /** Splits the arguments that are lists of names. The name of a registered or {@code unlisted} group stays whole. */
+    public List<String> split(List<String> arguments, Set<String> unlisted) {
         GroupSelector selector = new GroupSelector(initial);
         return arguments.stream()
-                .flatMap(argument -> selector.split(argument, drained).stream())
+                .flatMap(argument -> selector.split(argument, unlisted).stream())
                 .toList();
     }
 
@@ -115,9 +120,7 @@ public final class BrokerDrain implements AutoCloseable {
 
     /** Returns a suffix for a message about an unlisted group, such as {@code " (did you mean broker-b?)"}. */
     public String hint(String group) {
-        return unreliableBrokers().lostGroups().contains(group)
-                ? " (it is no longer registered)"
-                : new GroupSelector(initial).hint(group);
+        return lostGroups().contains(group) ? " (it is no longer registered)" : new GroupSelector(initial).hint(group);
     }
 
     /** Returns the groups whose zone is unknown until their master registers. */
@@ -134,12 +137,14 @@ public final class BrokerDrain implements AutoCloseable {
     /**
      * Returns the sorted groups that typed names and zones select.
      *
+     * @param unlisted further names that stay as they are typed
      * @throws IllegalArgumentException if a zone has no master, or if one of several groups to drain is unknown
      */
-    public List<String> select(List<String> names, List<String> zones, boolean undo, Consumer<String> warnings) {
+    public List<String> select(
+            List<String> names, Set<String> unlisted, List<String> zones, boolean undo, Consumer<String> warnings) {
         GroupSelector selector = new GroupSelector(initial);
         List<String> named = names.stream()
-                .map(name -> selector.groupOf(name, undo))
+                .map(name -> selector.groupOf(name, unlisted, undo))
                 .distinct()
                 .toList();
         Set<String> groups = new TreeSet<>(named);
@@ -148,7 +153,7 @@ public final class BrokerDrain implements AutoCloseable {
             zones.forEach(zone -> groups.addAll(zoneSelector.groupsIn(zone, warnings)));
         }
         if (!undo && groups.size() > 1) {
-            Set<String> lost = unreliableBrokers().lostGroups();
+            Set<String> lost = lostGroups();
             List<String> unknown = named.stream()
                     .filter(group -> !selector.isListed(group) && !lost.contains(group))
                     .toList();

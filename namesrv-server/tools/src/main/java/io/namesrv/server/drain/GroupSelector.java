@@ -61,14 +61,14 @@ final class GroupSelector {
     /**
      * Splits a list of names. A text that is itself the name of a group stays whole.
      *
-     * @param drained further names, because a sticky drain can store any text
+     * @param unlisted the names of groups that no server lists: lost groups, and sticky drains, which can store any text
      */
-    List<String> split(String typed, Set<String> drained) {
-        if (isListed(typed) || drained.contains(typed) || UserText.split(typed).isEmpty()) {
+    List<String> split(String typed, Set<String> unlisted) {
+        if (isListed(typed) || unlisted.contains(typed) || UserText.split(typed).isEmpty()) {
             return List.of(typed);
         }
         List<String> words = UserText.splitWords(typed);
-        return words.stream().allMatch(word -> isListed(word) || drained.contains(word))
+        return words.stream().allMatch(word -> isListed(word) || unlisted.contains(word))
                 ? words
                 : UserText.split(typed);
     }
@@ -78,9 +78,11 @@ final class GroupSelector {
      *
      * <p>Rejects a text that names no group and looks pasted, because a sticky drain would store it. An undo accepts
      * every name, so that it can remove such a drain.
+     *
+     * @param unlisted as for {@link #split}
      */
-    String groupOf(String typed, boolean undo) {
-        if (isListed(typed)) {
+    String groupOf(String typed, Set<String> unlisted, boolean undo) {
+        if (isListed(typed) || unlisted.contains(typed)) {
             return typed;
         }
         String text = UserText.strip(typed);

@@ -19,7 +19,10 @@ import java.util.TreeMap;
  * return the members of an object in alphabetical order.
  */
 public final class TopicJson {
-    /** Replaces a number that does not fit into 32 bits. Callers reject this value in every field. */
+    /**
+     * Replaces a number that does not fit into 32 bits. Callers reject this value in every field except the permission,
+     * which can have any value. For a permission that does not fit, it therefore replaces the system flags.
+     */
     public static final int OUT_OF_RANGE = Integer.MIN_VALUE;
 
     /**
@@ -47,7 +50,7 @@ public final class TopicJson {
     /** Reads the queues of a route. A number that exceeds 32 bits becomes {@link #OUT_OF_RANGE}. */
     public static QueueData readQueue(JsonReader json) {
         TopicConfig config = readQueueConfig(json, "brokerName", 0, 0);
-        return config.queuesOn(config.topicName());
+        return config.queuesOn(config.topicName().intern()); // one copy for all queue entries of a group
     }
 
     /** Does not throw for a number out of range, so that callers can reject one topic instead of the whole body. */
@@ -55,14 +58,14 @@ public final class TopicJson {
         String name = "";
         int readQueues = defaultQueues;
         int writeQueues = defaultQueues;
-        int permission = defaultPerm;
+        long permission = defaultPerm;
         int sysFlag = 0;
         json.beginObject();
         while (json.nextNonNullMember()) {
             switch (json.name()) {
                 case "readQueueNums" -> readQueues = readInt(json);
                 case "writeQueueNums" -> writeQueues = readInt(json);
-                case "perm" -> permission = readInt(json);
+                case "perm" -> permission = readLong(json);
                 case "topicSysFlag" -> sysFlag = readInt(json);
                 default -> {
                     if (json.name().equals(nameMember)) {
@@ -73,17 +76,24 @@ public final class TopicJson {
                 }
             }
         }
-        return new TopicConfig(name, readQueues, writeQueues, permission, sysFlag);
+        int flags = permission == (int) permission ? sysFlag : OUT_OF_RANGE;
+        return new TopicConfig(name, readQueues, writeQueues, (int) permission, flags);
     }
 
     private static int readInt(JsonReader json) {
+        long integer = readLong(json);
+        return integer == (int) integer ? (int) integer : OUT_OF_RANGE;
+    }
+
+    /** Reads an integer. The result for an integer that exceeds 32 bits is any such integer. */
+    private static long readLong(JsonReader json) {
         long integer = json.tryPlainInteger();
         if (integer != JsonReader.NOT_PLAIN) {
-            return integer == (int) integer ? (int) integer : OUT_OF_RANGE;
+            return integer;
         }
         String text = json.stringOrText();
         if (text.length() > NUMBER_MAX) {
-            return OUT_OF_RANGE;
+            return Long.MAX_VALUE;
         }
         try {
             return Integer.parseInt(text);
@@ -93,12 +103,12 @@ public final class TopicJson {
     }
 
     /** Parses an integer that is written with a decimal point, such as 6.0, or that exceeds 32 bits. */
-    private static int parseLenientInt(String text) {
+    private static long parseLenientInt(String text) {
         try {
             BigDecimal number = new BigDecimal(text).stripTrailingZeros();
             if (number.scale() <= 0) {
                 boolean fits = number.compareTo(BigDecimal.valueOf(number.intValue())) == 0;
-                return fits ? number.intValue() : OUT_OF_RANGE;
+                return fits ? number.intValue() : Long.MAX_VALUE;
             }
         } catch (NumberFormatException ignored) {
             // rejected below, like a fraction
@@ -125,7 +135,7 @@ public final class TopicJson {
                 case "topic" -> topic = json.stringOrText();
                 case "scope" -> scope = json.stringOrText();
                 case "totalQueues" -> totalQueues = json.intValue();
-                case "bname" -> bname = json.stringOrText();
+                case "bname" -> bname = json.stringOrText().intern(); // one copy for all mappings of a group
                 case "epoch" -> epoch = json.longValue();
                 case "dirty" -> dirty = json.booleanValue();
                 case "currIdMap" -> readQueueIds(json, currIdMap, onQueue);

@@ -201,9 +201,10 @@ public final class TopicEndpoints {
      * Returns the topics that match the parameters {@code q} and {@code broker}. Must be fast, because the console
      * sends a request for every key press in the search field.
      */
-    private static List<TopicListItem> matching(AdminRequest request, List<TopicListItem> topics) {
+    private List<TopicListItem> matching(AdminRequest request, List<TopicListItem> topics) {
         TextFilter filter = TextFilter.of(request);
-        Optional<String> broker = request.parameter("broker").map(UserText::strip);
+        Optional<String> broker = request.parameter("broker")
+                .map(typed -> sources.routes().membersOfGroup(typed).isEmpty() ? UserText.strip(typed) : typed);
         if (!request.has("q") && broker.isEmpty()) {
             return topics;
         }

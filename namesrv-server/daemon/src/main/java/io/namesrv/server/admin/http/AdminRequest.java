@@ -1,6 +1,7 @@
 package io.namesrv.server.admin.http;
 
 import io.namesrv.remoting.UserText;
+import io.namesrv.server.protocol.NameValidator;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -43,7 +44,7 @@ public record AdminRequest(
         List<String> path = List.of(decoder.rawPath().substring(1).split("/", -1)).stream()
                 .map(segment -> QueryStringDecoder.decodeComponent(segment.replace("+", "%2B")))
                 .toList();
-        if (path.stream().anyMatch(segment -> segment.chars().anyMatch(Character::isISOControl))) {
+        if (path.stream().anyMatch(segment -> segment.chars().anyMatch(NameValidator::isForbiddenControl))) {
             throw new IllegalArgumentException("the path contains a control character");
         }
         decoder.parameters(); // decodes the query string now, to detect errors

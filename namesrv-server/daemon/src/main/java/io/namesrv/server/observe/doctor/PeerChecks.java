@@ -19,6 +19,7 @@ import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.Disagreement;
 import io.namesrv.server.peer.repair.DisagreementFinder;
 import io.namesrv.server.peer.repair.DrainExtent;
+import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -150,7 +151,7 @@ final class PeerChecks {
     static void differingDrains(Inspection inspection, Findings findings) {
         latestComparison(inspection, findings).ifPresent(comparison -> {
             for (Disagreement drain : disagreements(inspection, findings, QualifiedKey::isDrain)) {
-                String group = UntrustedText.sanitizeForLog(drain.key().name());
+                String group = NameValidator.sanitizeIfInvalid(drain.key().name());
                 List<Phrase> descriptions = drain.versions().stream()
                         .map(version -> describeDrain(nameOf(version.server(), comparison, inspection), version))
                         .toList();

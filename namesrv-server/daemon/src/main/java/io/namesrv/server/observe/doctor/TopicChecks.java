@@ -3,7 +3,6 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.NameSampler;
@@ -21,6 +20,7 @@ import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
 import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
 import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
@@ -248,7 +248,7 @@ final class TopicChecks {
                     : group -> conf.queues().getOrDefault(group, 0) <= queueCount(route.get(group));
             List<String> missing = conf.queues().keySet().stream()
                     .filter(exists.negate())
-                    .map(UntrustedText::sanitizeForLog)
+                    .map(NameValidator::sanitizeIfInvalid)
                     .toList();
             Optional<Outage> outage = missing.stream()
                     .filter(group -> conf.valid() && !route.containsKey(group))

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.metrics;
 
+import io.namesrv.remoting.protocol.UntrustedText;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -9,6 +10,7 @@ import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,15 +49,27 @@ public final class NamesrvMetrics {
                 .register(registry);
     }
 
-    /** Registers a gauge with one series for each list of label values. */
+    /** Registers a gauge with one series for each list of label values. The values can contain names from the network. */
     public void gauge(String name, String help, List<String> labels, Supplier<Map<List<String>, Double>> values) {
         GaugeWithCallback.builder()
                 .name(PREFIX + name)
                 .help(help)
                 .labelNames(labels.toArray(String[]::new))
-                .callback(series ->
-                        values.get().forEach((key, value) -> series.call(value, key.toArray(String[]::new))))
+                .callback(series -> escapeLabels(values.get())
+                        .forEach((key, value) -> series.call(value, key.toArray(String[]::new))))
                 .register(registry);
+    }
+
+    /** Escapes control characters. If labels become equal, one series remains, because duplicates would fail the scrape. */
+    private static Map<List<String>, Double> escapeLabels(Map<List<String>, Double> series) {
+        Map<List<String>, Double> escaped = new HashMap<>();
+        series.forEach((labels, value) -> escaped.merge(
+                labels.stream()
+                        .map(label -> UntrustedText.sanitize(label, Integer.MAX_VALUE))
+                        .toList(),
+                value,
+                Math::max));
+        return escaped;
     }
 
     public void counter(String name, String help, LongSupplier value) {

@@ -1,7 +1,6 @@
 package io.namesrv.server.observe.metrics;
 
 import static io.namesrv.server.observe.metrics.NamesrvMetrics.MILLIS_PER_SECOND;
-import static io.namesrv.server.observe.metrics.NamesrvMetrics.PREFIX;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
@@ -9,10 +8,10 @@ import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.server.observe.status.CachedValue;
 import io.namesrv.server.observe.status.StatusReport;
-import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** The metrics about the content of the route tables. */
 public final class RouteTableMetrics {
@@ -48,21 +47,19 @@ public final class RouteTableMetrics {
      */
     public static void registerBrokerAges(
             NamesrvMetrics metrics, Supplier<List<BrokerLiveInfo>> brokers, MonotonicClock clock) {
-        GaugeWithCallback.builder()
-                .name(PREFIX + "broker_last_seen_age_seconds")
-                .help("Time since the last heartbeat of each broker, limited to 1000 brokers")
-                .labelNames("cluster", "broker", "broker_id")
-                .callback(series -> brokers.get().stream()
+        metrics.gauge(
+                "broker_last_seen_age_seconds",
+                "Time since the last heartbeat of each broker, limited to 1000 brokers",
+                List.of("cluster", "broker", "broker_id"),
+                () -> brokers.get().stream()
                         .filter(broker -> !broker.isProvisional())
                         .sorted(Comparator.comparing(BrokerLiveInfo::clusterName)
                                 .thenComparing(BrokerLiveInfo::brokerName)
                                 .thenComparing(BrokerLiveInfo::brokerId))
                         .limit(BROKER_SERIES_MAX)
-                        .forEach(broker -> series.call(
-                                Math.max(0, broker.silentMillis(clock.millis())) / MILLIS_PER_SECOND,
-                                broker.clusterName(),
-                                broker.brokerName(),
-                                Long.toString(broker.brokerId()))))
-                .register(metrics.registry());
+                        .collect(Collectors.toMap(
+                                broker -> List.of(
+                                        broker.clusterName(), broker.brokerName(), Long.toString(broker.brokerId())),
+                                broker -> Math.max(0, broker.silentMillis(clock.millis())) / MILLIS_PER_SECOND)));
     }
 }

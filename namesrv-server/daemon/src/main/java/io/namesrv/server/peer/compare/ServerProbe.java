@@ -15,6 +15,7 @@ import io.namesrv.server.client.RouteVersion;
 import io.namesrv.server.client.ServerDescription;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.RouteParseCache;
+import io.namesrv.server.protocol.NameValidator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -166,7 +167,7 @@ public final class ServerProbe implements AutoCloseable {
     }
 
     CompletableFuture<List<String>> topicList() {
-        return valueOf(client.askAllForTopicList());
+        return valueOf(client.askAllForTopicList()).thenApply(NameValidator::namedTopics);
     }
 
     CompletableFuture<Optional<ServerDescription>> description() {

@@ -146,6 +146,9 @@ public final class PeerClient {
         List<Member> members = new ArrayList<>();
         for (BrokerData group :
                 ResponseBodyParser.clusterInfo(clusterList).brokerAddrTable().values()) {
+            if (group.brokerName().isBlank()) {
+                continue; // only Apache's server accepts such a group
+            }
             ActingMasterSupport acting =
                     group.enableActingMaster() ? ActingMasterSupport.ENABLED : ActingMasterSupport.DISABLED;
             group.brokerAddrs().forEach((id, address) -> {

@@ -15,6 +15,7 @@ import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.KnownNamespaces;
+import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.route.kv.KeyTimes;
@@ -78,9 +79,9 @@ final class PeerReader {
     private List<String> topics(PeerView peer, Set<String> groups) throws IOException {
         PeerClient client = directory.client(peer.address());
         if (2 * groups.size() >= peer.brokers().activity().size()) {
-            return ResponseBodyParser.topicList(
+            return NameValidator.namedTopics(ResponseBodyParser.topicList(
                     await(client.find(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, Map.of()))
-                            .orElseThrow());
+                            .orElseThrow()));
         }
         Set<String> topics = new LinkedHashSet<>();
         for (String group : groups) {

@@ -147,8 +147,8 @@ public final class TopicProcessor {
             throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "the body cannot be read: " + e.getMessage());
         }
         for (QueueData queue : queues) {
-            Optional<String> violation = validator.checkQueues(
-                    queue.readQueueNums(), queue.writeQueueNums(), queue.perm(), queue.topicSysFlag());
+            Optional<String> violation =
+                    validator.checkQueues(queue.readQueueNums(), queue.writeQueueNums(), queue.topicSysFlag());
             if (violation.isPresent()) {
                 throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "queueDatas: " + violation.get());
             }

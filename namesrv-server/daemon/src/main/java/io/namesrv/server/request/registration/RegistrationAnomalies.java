@@ -14,6 +14,7 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -96,16 +97,17 @@ public final class RegistrationAnomalies {
     /** The names can come from a caller without any permission, so their length is limited. */
     synchronized void recordRejection(BrokerIdentity broker, String cause) {
         BrokerIdentity shown = new BrokerIdentity(
-                UntrustedText.sanitizeForLog(broker.clusterName()),
-                UntrustedText.sanitizeForLog(broker.brokerName()),
+                NameValidator.sanitizeIfInvalid(broker.clusterName()),
+                NameValidator.sanitizeIfInvalid(broker.brokerName()),
                 broker.brokerId(),
-                UntrustedText.sanitizeForLog(broker.brokerAddr()));
+                NameValidator.sanitizeIfInvalid(broker.brokerAddr()));
         putLatest(rejections, keyOf(broker), new Rejection(shown, UntrustedText.sanitizeForLog(cause), clock.millis()));
     }
 
     private static List<String> keyOf(BrokerIdentity broker) {
         return List.of(
-                UntrustedText.sanitizeForLog(broker.brokerName()), UntrustedText.sanitizeForLog(broker.brokerAddr()));
+                NameValidator.sanitizeIfInvalid(broker.brokerName()),
+                NameValidator.sanitizeIfInvalid(broker.brokerAddr()));
     }
 
     /** Compares the table of a master with the routes of its group, and expires the restored topics that it lacks. */

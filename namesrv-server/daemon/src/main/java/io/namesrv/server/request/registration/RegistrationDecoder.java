@@ -70,7 +70,7 @@ public final class RegistrationDecoder {
         return new Registration(
                 new Registration.Broker(
                         broker.clusterName(),
-                        broker.brokerName(),
+                        broker.brokerName().intern(), // queue entries outlive their registration, and share the name
                         broker.brokerId(),
                         broker.brokerAddr(),
                         header.haServerAddr(),

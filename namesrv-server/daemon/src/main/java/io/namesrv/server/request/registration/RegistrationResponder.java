@@ -68,7 +68,8 @@ public final class RegistrationResponder {
     void logAccepted(Registered registered, BrokerIdentity broker, TopicSummary topics, Connection connection) {
         logTraffic(broker, topics, registered, connection);
         anomalies.record(registered, broker);
-        if (topics.skipped() > 0) {
+        // The topic that is named after the cluster has no name if the cluster has none.
+        if (topics.skipped() > (broker.clusterName().isBlank() ? 1 : 0)) {
             warn(
                     "invalid topics skipped count=" + topics.skipped() + " example="
                             + UntrustedText.sanitizeForLog(topics.skippedExample()),

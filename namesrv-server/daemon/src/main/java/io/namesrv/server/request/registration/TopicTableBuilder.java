@@ -64,7 +64,7 @@ final class TopicTableBuilder {
         size++;
         boolean valid = validator.checkTopic(topic.topicName()).isEmpty()
                 && validator
-                        .checkQueues(topic.readQueueNums(), topic.writeQueueNums(), topic.perm(), topic.topicSysFlag())
+                        .checkQueues(topic.readQueueNums(), topic.writeQueueNums(), topic.topicSysFlag())
                         .isEmpty();
         if (valid) {
             topics.add(topic);

@@ -4,6 +4,7 @@ import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.remoting.netty.ClientOptions;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.RemotingClient;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -77,9 +78,18 @@ public final class MinBrokerIdNotifier {
             change.haServerAddr().filter(addr -> !addr.isEmpty()).ifPresent(addr -> fields.put("haBrokerAddr", addr));
             change.offlineBrokerAddr().ifPresent(addr -> fields.put("offlineBrokerAddr", addr));
             for (String recipient : change.recipients()) {
-                send(recipient, RemotingCommand.request(RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE, fields));
+                if (hasHost(recipient)) {
+                    send(recipient, RemotingCommand.request(RequestCode.NOTIFY_MIN_BROKER_ID_CHANGE, fields));
+                }
             }
         }
+    }
+
+    /** A broker can register any text as its host. A lookup of such a text would only delay other notifications. */
+    private static boolean hasHost(String address) {
+        return HostPort.parse(address)
+                .filter(parsed -> HostPort.isHost(parsed.getHostString()))
+                .isPresent();
     }
 
     private void send(String recipient, RemotingCommand request) {

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class RemovedTopics implements RouteChangePublisher.Listener {
     private static final int ROWS_MAX = 10_000;
     private static final int GROUP_REMOVALS_MAX = 2000;
+    private static final int USUAL_NAME_MAX = 128;
 
     /**
      * The queues that a topic had on one broker group.
@@ -80,7 +81,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
             this.absentGroups = new HashSet<>(clusterOfGroup.keySet());
         }
 
-        /** The first reader builds the index, so that the thread of the change does no work per topic. */
+        /** The first reader builds the index, so that the thread of the change allocates nothing per topic. */
         synchronized List<TopicQueueEntry> queuesOf(String topic) {
             if (index == null) {
                 index = new HashMap<>();
@@ -91,9 +92,19 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
             return index.getOrDefault(topic, List.of());
         }
 
-        /** Drops all other topics, and returns their number. */
-        synchronized int retainTopics(Predicate<String> needed) {
+        /** Returns the number of topics for the limit. A long name counts as several topics. */
+        long weight() {
+            long weight = 0;
+            for (String topic : rows.topics()) {
+                weight += 1 + topic.length() / USUAL_NAME_MAX;
+            }
+            return weight;
+        }
+
+        /** Drops all other topics, and returns their weight. */
+        synchronized long retainTopics(Predicate<String> needed) {
             GroupQueuesRemoval all = rows;
+            long previousWeight = weight();
             List<Integer> retained = IntStream.range(0, all.topics().size())
                     .filter(i -> needed.test(all.topics().get(i)))
                     .boxed()
@@ -106,7 +117,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                     queues.stream().mapToInt(List::size).sum());
             index = null;
             reduced = true;
-            return all.topics().size() - retained.size();
+            return previousWeight - weight();
         }
 
         RemovedQueues describe(TopicQueueEntry entry) {
@@ -237,7 +248,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     private synchronized void add(GroupRemoval removal) {
         groupRemovals.add(removal);
-        topicsOfGroups += removal.rows.topics().size();
+        topicsOfGroups += removal.weight();
         trim();
     }
 
@@ -270,7 +281,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
             GroupRemoval removal = oldest.next();
             if (expendable.test(removal)) {
                 oldest.remove();
-                topicsOfGroups -= removal.rows.topics().size();
+                topicsOfGroups -= removal.weight();
             }
         }
     }

@@ -177,6 +177,10 @@ export const topicLink = name => h.a({href: url('topic', name), class: 'name'}, 
 
 export const shellQuoted = text => (/^[\w./%-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
 
+/** Writes a name as an argument of mqnamesrv, with the escapes of the Java class NameEscapes. */
+export const withEscapes = name =>
+  name.replace(/[\p{Cc}\p{Cf}\xa0-\xff\u2028\u2029]|\\(?=u)/gu, char => char.split('').map(escapeSequence).join(''));
+
 /** Text with a button that copies it. */
 export function copyable(text, label) {
   const copy = async event => {

@@ -16,6 +16,7 @@ import {
   time,
   topicLink,
   unbroken,
+  withEscapes,
 } from './dom.js';
 import {clause, t, translate} from './language.js';
 
@@ -187,7 +188,7 @@ function affectedNames({affected, phrase: {values}}) {
 const dismissal = broker =>
   hint(
     t`If it was removed on purpose, run on each name server: `,
-    copyable(`mqnamesrv dismiss ${broker.startsWith('-') ? '-- ' : ''}${shellQuoted(broker)}`, t`command`),
+    copyable(`mqnamesrv dismiss ${broker.startsWith('-') ? '-- ' : ''}${shellQuoted(withEscapes(broker))}`, t`command`),
   );
 
 const findingItem = (check, finding) =>

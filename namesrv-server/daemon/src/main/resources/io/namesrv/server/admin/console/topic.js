@@ -108,7 +108,9 @@ export function topic(page) {
   let clients = null;
   const draw = () => {
     if (!explanation) return;
-    const command = copyable(`mqadmin topicRoute -n ${namesrvAddr()} -t ${shellQuoted(name)}`, t`command`);
+    // mqadmin cannot read the escapes in which the page shows invisible characters.
+    const command =
+      !/\p{C}/u.test(name) && copyable(`mqadmin topicRoute -n ${namesrvAddr()} -t ${shellQuoted(name)}`, t`command`);
     const route = h.section(
       routeDetails(name, explanation.route),
       command,

@@ -130,7 +130,7 @@ final class BadRequestsDaemonTest {
                 "[]",
                 "{\"queueDatas\":{}}",
                 "{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":\"x\"}]}",
-                "{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":16}]}",
+                "{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":2147483648}]}",
                 "{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":6,\"readQueueNums\":-1}]}",
                 "{\"queueDatas\":[{\"brokerName\":\"b1\",\"perm\":6}]} x",
             })

@@ -214,7 +214,7 @@ class EventsDaemonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"bodyCrc32, 5, crc32 not match", "clusterName, ' ', the custom field <clusterName> is blank"})
+    @CsvSource({"bodyCrc32, 5, crc32 not match", "brokerName, ' ', the custom field <brokerName> is blank"})
     void invalid_registration_is_recorded_with_the_reason(String field, String value, String reason) throws Exception {
         assertThat(daemon.request(master().register().with(field, value)).code())
                 .isEqualTo(1);

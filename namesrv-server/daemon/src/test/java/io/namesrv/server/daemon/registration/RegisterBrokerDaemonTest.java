@@ -113,7 +113,7 @@ final class RegisterBrokerDaemonTest {
     void invalid_topic_is_skipped_and_its_broker_registered() throws Exception {
         Topic invalid = new Topic("t3").queues(-1);
 
-        daemon.register(master().topics(new Topic("t1"), invalid, new Topic("t2").perm(99)));
+        daemon.register(master().topics(new Topic("t1"), invalid, new Topic("t2").queues(65_537)));
 
         assertThat(daemon.routes().allTopicList()).containsExactly("t1");
     }
@@ -217,12 +217,10 @@ final class RegisterBrokerDaemonTest {
 
     @ParameterizedTest
     @CsvSource({
-        "clusterName, a" + BELL + "b, the custom field <clusterName> contains a control character",
-        "clusterName, ' ', the custom field <clusterName> is blank",
+        "clusterName, a" + BELL + "b, the custom field <clusterName> contains a control character (U+0007)",
         "brokerName, ' ', the custom field <brokerName> is blank",
-        "brokerAddr, 10.0.0.1, the custom field <brokerAddr> is not host:port",
-        "brokerAddr, 10.0.0.1:0, the custom field <brokerAddr> is not host:port",
-        "brokerAddr, :10911, the custom field <brokerAddr> is not host:port",
+        "brokerAddr, 10.0.0.1, the custom field <brokerAddr> is not host:port (expected: a port of 1..65535 at the end)",
+        "brokerAddr, 10.0.0.1:0, the custom field <brokerAddr> is not host:port (expected: a port of 1..65535 at the end)",
     })
     void invalid_identity_is_rejected(String field, String value, String remark) throws Exception {
         daemon.register(slave());

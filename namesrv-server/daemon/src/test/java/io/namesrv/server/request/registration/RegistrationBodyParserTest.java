@@ -121,7 +121,7 @@ class RegistrationBodyParserTest {
         TopicTable table = parse("{\"topicConfigSerializeWrapper\":{\"topicConfigTable\":{"
                         + "\"a\":{\"topicName\":\"many\",\"readQueueNums\":65537},"
                         + "\"b\":{\"topicName\":\"line\\nbreak\"},"
-                        + "\"c\":{\"topicName\":\"perm\",\"perm\":-1},"
+                        + "\"c\":{\"topicName\":\"perm\",\"perm\":-2147483649},"
                         + "\"d\":{\"topicName\":\"good\"}}}}")
                 .table();
 

@@ -12,6 +12,7 @@ import io.namesrv.server.peer.compare.Difference;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -69,13 +70,17 @@ public final class DrainCommand extends ClusterCommand {
         CompareOptions options = compareOptions();
         try (BrokerDrain drain = new BrokerDrain(servers, options, tls(), cliContext.clock())) {
             Set<String> drainedBefore = drain.drainedGroups();
-            brokers = drain.split(brokers, undo ? drainedBefore : Set.of());
+            Set<String> knownNames = new HashSet<>(undo ? drainedBefore : Set.of());
+            if (brokers.stream().anyMatch(drain::isUnlisted)) {
+                knownNames.addAll(drain.lostGroups());
+            }
+            brokers = drain.split(brokers, knownNames);
             if (!namesOneGroup() && !drain.failuresIfNoneLists().isEmpty()) {
                 drain.failuresIfNoneLists()
                         .forEach((server, failure) -> terminal().error(server + ": " + failure.summary()));
                 return ExitCode.of(drain.reached(), false);
             }
-            List<String> groups = select(drain, drainedBefore);
+            List<String> groups = select(drain, knownNames, drainedBefore);
             if (!undo && !options.topics().isEmpty()) {
                 terminal()
                         .error("note: a drain affects all topics of a group; --topic limits only the check afterwards");
@@ -110,13 +115,14 @@ public final class DrainCommand extends ClusterCommand {
         }
     }
 
-    private List<String> select(BrokerDrain drain, Set<String> drained) {
+    private List<String> select(BrokerDrain drain, Set<String> knownNames, Set<String> drained) {
         try {
             List<String> awaited = zones.isEmpty() ? List.of() : drain.groupsOfUnknownZone();
             if (!awaited.isEmpty()) {
                 waitForMasters(drain, awaited, "its zone is not confirmed");
             }
-            return drain.select(brokers, zones, undo, warning -> terminal().error("warning: " + warning));
+            return drain.select(
+                    brokers, knownNames, zones, undo, warning -> terminal().error("warning: " + warning));
         } catch (IllegalArgumentException e) {
             if (undo) {
                 reportRemaining(List.copyOf(drained));

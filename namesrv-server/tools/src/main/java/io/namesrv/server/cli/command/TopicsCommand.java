@@ -78,8 +78,7 @@ public final class TopicsCommand extends ListCommand<Summary> {
     int show(AdminClient client) throws CliException {
         if (broker.isPresent()) {
             // An empty list for an unknown or stopped group would suggest that it can be retired.
-            String path = "/api/v1/brokers/" + AdminClient.urlEncode(UserText.strip(broker.get())) + "?limit=1";
-            if (client.get(path, BrokerEndpoints.Group.class).members().isEmpty()) {
+            if (findGroup(client, broker.get()).members().isEmpty()) {
                 throw new CliException(broker.get() + " is not registered, so its topics are unknown (start it first)");
             }
         }
@@ -115,5 +114,16 @@ public final class TopicsCommand extends ListCommand<Summary> {
     @Override
     void addRow(Summary topic, Table table) {
         table.row(topic.topic(), topic.kind(), topic.perm(), topic.writeQueues(), topic.readQueues(), topic.brokers());
+    }
+
+    /** Strips a typed name, unless a broker has registered it with its blanks. */
+    private static BrokerEndpoints.Group findGroup(AdminClient client, String typed) throws CliException {
+        String name = UserText.strip(typed);
+        boolean literal = name.equals(typed) || client.get(pathOf(typed)).isSuccessful();
+        return client.get(pathOf(literal ? typed : name), BrokerEndpoints.Group.class);
+    }
+
+    private static String pathOf(String group) {
+        return "/api/v1/brokers/" + AdminClient.urlEncode(group) + "?limit=1";
     }
 }

@@ -10,6 +10,7 @@ import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.process.ShellQuoting;
+import io.namesrv.server.protocol.NameEscapes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -236,7 +237,7 @@ public final class DrainResultPrinter {
     /** Returns the command that ends the drains of groups at {@code servers}, which are separated by semicolons. */
     public static String undoCommand(List<String> groups, String servers, List<String> connectionOptions) {
         String names = groups.stream()
-                .map(UntrustedText::sanitizeForLog)
+                .map(NameEscapes::escape)
                 .map(ShellQuoting::quote)
                 .collect(Collectors.joining(" "));
         String options = Stream.concat(Stream.of("--undo", "--on", servers), connectionOptions.stream())
@@ -319,7 +320,7 @@ public final class DrainResultPrinter {
                         .truncatedTo(ChronoUnit.MILLIS)
                         .toString());
         return new Json(
-                UntrustedText.sanitizeForLog(result.broker()),
+                result.broker(),
                 result.undo(),
                 result.everywhere(),
                 result.known(),

@@ -5,8 +5,8 @@ import java.util.function.IntPredicate;
 
 /** Makes text from the network safe for a terminal and calculates its width. */
 public final class TerminalText {
-    /** The maximum length of a text, in characters. */
-    static final int MAX_LENGTH = 2048;
+    /** The maximum length of a text, in characters. A command with a name of 1,024 escapes fits. */
+    static final int MAX_LENGTH = 8192;
 
     /**
      * The ranges of characters that are two columns wide: ideographs, kana, hangul and emoji. Each range consists of

@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor.finding;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.server.process.ShellQuoting;
+import io.namesrv.server.protocol.NameEscapes;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,10 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
 
     private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.,/=+:%|;\\[\\]-]+");
+
+    /** Also allows what a remark in the file of a broker adds to a name. */
+    private static final Pattern SAFE_NAME =
+            Pattern.compile("(?!-|\\s*$)[\\p{L}\\w.,/=+:%|;\\[\\] \\t\\r#\\x80-\\xFF-]+");
 
     /** Starts an {@code mqadmin} command for all known name servers. */
     public Command command(Suggestion kind) {
@@ -83,14 +88,15 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     public List<String> drain(Suggestion kind, String... groups) {
         Command command = new Command(kind.program, true);
         for (String group : groups) {
-            command = command.with(group);
+            command = command.withName(group);
         }
         return finishDrain(command, kind);
     }
 
     /** Returns the command that drains the groups whose master is in a zone; empty for an empty name. */
     public List<String> drainZone(String zone) {
-        return finishDrain(new Command(Suggestion.DRAIN.program, true).with("--zone", zone), Suggestion.DRAIN);
+        return finishDrain(
+                new Command(Suggestion.DRAIN.program, true).append("--zone").withName(zone), Suggestion.DRAIN);
     }
 
     private List<String> finishDrain(Command selection, Suggestion kind) {
@@ -108,6 +114,13 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
             return new Command(
                     line + " " + ShellQuoting.quote(value),
                     safe && SAFE_IN_QUOTES.matcher(value).matches());
+        }
+
+        /** Adds a name to a command of {@code mqnamesrv}. Unlike {@code mqadmin}, it reads escapes. */
+        private Command withName(String name) {
+            return new Command(
+                    line + " " + ShellQuoting.quote(NameEscapes.escape(name)),
+                    safe && SAFE_NAME.matcher(name).matches());
         }
 
         private Command append(String trusted) {
