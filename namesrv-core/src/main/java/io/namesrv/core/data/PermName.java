@@ -13,7 +13,7 @@ public final class PermName {
     /** The topic is a priority topic (5.x). */
     public static final int PRIORITY = 1 << 3;
 
-    /** The largest valid value: all bits. */
+    /** All bits that have a meaning. A broker of 4.x can also register others. */
     public static final int MAX = INHERIT | WRITE | READ | PRIORITY;
 
     private PermName() {}

@@ -188,7 +188,8 @@ public final class BrokerDrain implements AutoCloseable {
                 initial.orderConfs().getOrDefault(server.address(), Collections.emptySortedMap());
         // An order configuration can name a group that does not have the topic.
         orderConfs.forEach((topic, conf) -> {
-            if (!Collections.disjoint(OrderConf.parse(conf).queues().keySet(), groups)) {
+            if (!Collections.disjoint(
+                    OrderConf.parse(conf, groups::contains).queues().keySet(), groups)) {
                 topics.add(topic);
             }
         });

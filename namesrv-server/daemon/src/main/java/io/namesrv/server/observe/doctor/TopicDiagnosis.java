@@ -115,7 +115,10 @@ final class TopicDiagnosis {
 
     /** Returns whether the order configuration of a topic sends producers to a group, whatever its state. */
     boolean isInOrderConf(String topic, String group) {
-        return OrderConf.parse(orderConfs.getOrDefault(topic, "")).queues().getOrDefault(group, 0) > 0;
+        return OrderConf.parse(orderConfs.getOrDefault(topic, ""), group::equals)
+                        .queues()
+                        .getOrDefault(group, 0)
+                > 0;
     }
 
     boolean isReadable(TopicQueueEntry entry) {

@@ -162,6 +162,9 @@ public final class ClusterLayout {
 
     /** Returns the order configuration of a topic. If the topic has none, the result is valid and has no queues. */
     public OrderConf orderConf(String topic) {
-        return OrderConf.parse(orderConfs.getOrDefault(topic, ""));
+        return OrderConf.parse(
+                orderConfs.getOrDefault(topic, ""),
+                group -> states().groups().containsKey(group)
+                        || states().outageOf(group).isPresent());
     }
 }

@@ -146,6 +146,27 @@ final class SloppyBrokersDaemonTest {
         assertThat(daemon.routes().allTopicList()).containsExactly("orders");
     }
 
+    /** The memory limit of the tables counts the name of a group once for each broker, and not for each topic. */
+    @Test
+    void topics_of_different_registrations_share_the_name_of_their_group() throws Exception {
+        TestBroker master = master(SloppyFile.LONG_REMARK);
+        daemon.register(master);
+        daemon.register(master.counter(2).topics(new Topic("invoices").queues(1)));
+
+        assertThat(daemon.routes()
+                        .topic("invoices")
+                        .orElseThrow()
+                        .queues()
+                        .get(0)
+                        .brokerName())
+                .isSameAs(daemon.routes()
+                        .topic("orders")
+                        .orElseThrow()
+                        .queues()
+                        .get(0)
+                        .brokerName());
+    }
+
     @Test
     void zone_keeps_the_end_of_its_remark() throws Exception {
         String zone = SloppyFile.CHINESE_REMARK_AFTER_TAB.read("east");
@@ -250,15 +271,20 @@ final class SloppyBrokersDaemonTest {
         assertThat(awaitProblem("broker_rejected").getString("object")).isEqualTo(master.name() + "/0");
     }
 
-    @Test
-    void order_configuration_of_a_lost_group_needs_no_change() throws Exception {
-        TestBroker master = master(SloppyFile.CHINESE_REMARK);
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REMARK") // no client can parse a name with a colon
+    void order_configuration_needs_no_change_even_if_the_group_is_lost(SloppyFile file) throws Exception {
+        TestBroker master = master(file);
         daemon.with("orderMessageEnable", true).restart();
         daemon.register(TestBroker.numbered(2).topics(new Topic("orders"), new Topic("b2")), master);
         daemon.request(Request.of(PUT_KV_CONFIG)
                 .with("namespace", "ORDER_TOPIC_CONFIG")
                 .with("key", "orders")
                 .with("value", master.name() + ":4;b2:4"));
+        assertThat(run("drain", NameEscapes.escape(master.name()), "--yes", "-n", daemon.address())
+                        .err())
+                .contains("producers of order topics ignore the drain");
+        assertThat(run("doctor").out()).doesNotContain("updateOrderConf", "does not have the form");
 
         daemon.request(master.unregister());
 
