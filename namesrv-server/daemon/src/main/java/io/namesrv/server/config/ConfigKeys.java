@@ -351,7 +351,7 @@ public final class ConfigKeys {
                     + "the HTTP status 503.");
     public static final ConfigKey<Integer> EVENTS_CAPACITY = key("eventsCapacity", intIn(1, 100_000), 10_000)
             .doc("Number of events that the server keeps in memory for queries and streams. Each event "
-                    + "needs about 300 bytes.");
+                    + "needs about 300 bytes. An event with very long names counts as several.");
     public static final ConfigKey<Duration> STATUS_LOG_SECONDS = key("statusLogSeconds", seconds(intIn(0, 86_400)), 60)
             .doc("Seconds between two summary lines in the log. 0: no summary lines.");
     public static final ConfigKey<String> LOG_LEVEL = key(

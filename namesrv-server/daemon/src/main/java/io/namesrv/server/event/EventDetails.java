@@ -32,6 +32,9 @@ public record EventDetails(
      */
     private static final int TEXT_MAX = 1024;
 
+    /** The total length of the names in an event of weight 1. */
+    private static final int USUAL_NAMES_MAX = 512;
+
     /**
      * A member of a broker group.
      *
@@ -62,6 +65,16 @@ public record EventDetails(
 
     private static @Nullable String truncate(@Nullable String text) {
         return text != null && text.length() > TEXT_MAX ? text.substring(0, TEXT_MAX) : text;
+    }
+
+    /** Returns 1, or more if the names are very long. A limit for the sum of the weights also limits the memory. */
+    public int weight() {
+        int ofMember = member == null ? 0 : length(member.addr()) + length(member.zone());
+        return 1 + (length(cluster) + length(broker) + length(topic) + ofMember) / USUAL_NAMES_MAX;
+    }
+
+    private static int length(@Nullable String text) {
+        return text == null ? 0 : text.length();
     }
 
     /** Creates the details of an event that concerns the whole server. */

@@ -26,6 +26,7 @@ public final class EventLog {
     private final NavigableMap<Long, Event> events = new TreeMap<>();
 
     private final Map<EventType, Listeners<Consumer<Event>>> listeners = new ConcurrentHashMap<>();
+    private int weight;
     private long first;
     private long next;
     private boolean overflowed;
@@ -66,6 +67,7 @@ public final class EventLog {
         }
         List<Event> recorded = after(first - 1, capacity);
         events.clear();
+        weight = 0;
         overflowed = false;
         earlier.forEach(this::store);
         first = Math.max(first, earlier.get(earlier.size() - 1).seq() + 2); // the clock can have been set back
@@ -75,8 +77,9 @@ public final class EventLog {
 
     private void store(Event event) {
         events.put(event.seq(), event);
-        if (events.size() > capacity) {
-            events.pollFirstEntry();
+        weight += event.details().weight();
+        while (weight > capacity && events.size() > 1) {
+            weight -= events.pollFirstEntry().getValue().details().weight();
             overflowed = true;
         }
     }

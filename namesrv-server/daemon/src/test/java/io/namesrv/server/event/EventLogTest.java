@@ -131,6 +131,17 @@ class EventLogTest {
     }
 
     @Test
+    void event_with_very_long_names_counts_as_several() {
+        EventLog small = new EventLog(7, Clock.systemUTC());
+        EventDetails usual = EventDetails.of(EventType.BROKER_REGISTERED, "registered");
+        EventDetails large = usual.broker("c".repeat(512), "b".repeat(512), 0, "a:1");
+
+        List.of(large, large, usual, large).forEach(small::record);
+
+        assertThat(small.after(0, 10)).map(Event::details).containsExactly(large, usual, large);
+    }
+
+    @Test
     void long_texts_are_truncated() {
         EventDetails details = EventDetails.of(EventType.BROKER_REFUSED, "t".repeat(10_000))
                 .broker("c".repeat(10_000), "b", 0, "a")

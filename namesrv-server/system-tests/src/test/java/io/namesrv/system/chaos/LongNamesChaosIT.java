@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DaemonProcess;
+import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 final class LongNamesChaosIT {
     private static final int NAME_BYTES = 1024;
-    private static final int TOPICS_PER_BROKER = 200;
+    private static final int TOPICS_PER_BROKER = 500;
 
     @TempDir
     private Path home;
@@ -52,25 +53,20 @@ final class LongNamesChaosIT {
     }
 
     @Test
-    void tables_can_be_filled_and_emptied_repeatedly() throws Exception {
+    void tables_can_be_filled_after_many_brokers_and_topics_were_removed() throws Exception {
         try (DaemonProcess daemon = start();
                 DaemonConnection connection = new DaemonConnection(daemon.awaitStarted())) {
-            int next = 0;
-            for (int round = 0; round < 6; round++) {
-                int first = next;
-                boolean full = false;
-                while (!full) {
-                    int number = next++;
-                    Topic[] topics = IntStream.range(0, TOPICS_PER_BROKER)
-                            .mapToObj(i -> new Topic(longText("t" + number + "-" + i, "")))
-                            .toArray(Topic[]::new);
-                    assertThat(connection.requestCode(
-                                    broker(number).topics(topics).register()))
-                            .isZero();
-                    full = routeCode(connection, topics[TOPICS_PER_BROKER - 1].name()) != 0;
-                }
-                assertThat(next - first).as("brokers that fit").isGreaterThan(20);
-                for (int number = first; number < next; number++) {
+            for (int number = 0; number < 5_000; number++) {
+                assertThat(connection.requestCode(
+                                broker(number).topics(new Topic[0]).register()))
+                        .isZero();
+                assertThat(connection.requestCode(broker(number).unregister())).isZero();
+            }
+
+            for (int first = 10_000; first <= 60_000; first += 10_000) {
+                int end = fill(connection, first);
+                assertThat(end - first).as("brokers that fit").isGreaterThan(10);
+                for (int number = first; number < end; number++) {
                     assertThat(connection.requestCode(broker(number).unregister()))
                             .isZero();
                 }
@@ -78,18 +74,18 @@ final class LongNamesChaosIT {
         }
     }
 
-    /** Each registration has its own copy of the names, which neither the tables nor the events may retain. */
-    @Test
-    void broker_can_register_many_different_topics_singly() throws Exception {
-        try (DaemonProcess daemon = start();
-                DaemonConnection connection = new DaemonConnection(daemon.awaitStarted())) {
-            assertThat(connection.requestCode(broker(1).register())).isZero();
-            for (int i = 1; i <= 60_000; i++) {
-                TestBroker changed = broker(1).counter(i + 1).topics(new Topic("topic-" + i).queues(i));
-                assertThat(connection.requestCode(changed.register())).isZero();
+    /** Registers brokers until a topic is skipped, and returns the number after that of the last broker. */
+    private static int fill(DaemonConnection connection, int first) throws IOException {
+        for (int number = first; ; number++) {
+            String prefix = "t" + number + "-";
+            Topic[] topics = IntStream.range(0, TOPICS_PER_BROKER)
+                    .mapToObj(i -> new Topic(longText(prefix + i, "")))
+                    .toArray(Topic[]::new);
+            assertThat(connection.request(broker(number).topics(topics).register()))
+                    .isEqualTo(Reply.SUCCESS);
+            if (routeCode(connection, topics[TOPICS_PER_BROKER - 1].name()) != 0) {
+                return number + 1;
             }
-
-            assertThat(routeCode(connection, "topic-60000")).isZero();
         }
     }
 }

@@ -106,6 +106,10 @@ public final class LostBrokers {
             this.event = event;
         }
 
+        int weight() {
+            return event.details().weight();
+        }
+
         boolean isMissingMaster() {
             return broker.id() == MasterAddress.ID && !idTaken;
         }
@@ -292,8 +296,9 @@ public final class LostBrokers {
                 && members.stream().anyMatch(other -> other.address().equals(member.address()));
         losses.put(member, loss);
         crashes.record(broker);
-        if (losses.size() > LOSSES_MAX) {
-            losses.remove(losses.keySet().iterator().next());
+        int weight = losses.values().stream().mapToInt(Loss::weight).sum();
+        for (var oldest = losses.values().iterator(); weight > LOSSES_MAX; oldest.remove()) {
+            weight -= oldest.next().weight();
         }
     }
 

@@ -41,7 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class RemovedTopics implements RouteChangePublisher.Listener {
     private static final int ROWS_MAX = 10_000;
     private static final int GROUP_REMOVALS_MAX = 2000;
-    private static final int USUAL_NAME_MAX = 128;
+
+    /** A name of this length can need the memory that the limit assumes for a topic. */
+    private static final int CHARACTERS_PER_TOPIC = 64;
 
     /**
      * The queues that a topic had on one broker group.
@@ -96,7 +98,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         long weight() {
             long weight = 0;
             for (String topic : rows.topics()) {
-                weight += 1 + topic.length() / USUAL_NAME_MAX;
+                weight += Math.max(1, topic.length() / CHARACTERS_PER_TOPIC);
             }
             return weight;
         }

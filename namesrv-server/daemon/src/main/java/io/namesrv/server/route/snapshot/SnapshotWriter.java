@@ -264,14 +264,15 @@ final class SnapshotWriter implements Runnable {
                 if (nextChangeLog != null && change.version() > snapshotVersion) {
                     nextChangeLog.add(change);
                 }
+                if (changeLog.unsavedBytes() > UNSAVED_BYTES_MAX
+                        || (nextChangeLog != null && nextChangeLog.length() > UNSAVED_BYTES_MAX)) {
+                    invalidateCurrentSnapshot();
+                    return;
+                }
             }
         } catch (RuntimeException e) {
             invalidateCurrentSnapshot(); // the change log lacks a change
             throw e;
-        }
-        if (changeLog.unsavedBytes() > UNSAVED_BYTES_MAX
-                || (nextChangeLog != null && nextChangeLog.length() > UNSAVED_BYTES_MAX)) {
-            invalidateCurrentSnapshot();
         }
     }
 
