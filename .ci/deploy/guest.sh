@@ -19,9 +19,10 @@ unpack_commands() {
     manual install.md 'Build and unpack' 2
 }
 
-# Checks a replaced server as the manual describes for a single one. The part provides the function follow.
+# Verifies a replaced server as the manual describes for a single one. The part provides the function follow.
 check_result() {
-    follow "$(manual migrate.md 'Check the result' 1 | sed 's/.* compare .*/sleep 30/')" | grep -E '^brokers +1 \(ALIVE 1\)'
+    prints '^ready$' follow "$(manual migrate.md '5. Verify' 1)"
+    prints '^brokers +1 \(ALIVE 1\)' follow "$(manual migrate.md '5. Verify' 2 | grep -v ' compare ')"
 }
 
 # Starts a simulated broker that registers at this address.

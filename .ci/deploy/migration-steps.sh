@@ -1,4 +1,4 @@
-# The steps of docs/migrate.md that do not depend on what starts the name server, and the assertions about their results.
+# The steps of docs/migrate*.md that do not depend on what starts the name server, and the assertions about their results.
 # shellcheck shell=bash disable=SC2154 # guest.sh sets the variables
 
 units=/etc/systemd/system
@@ -7,33 +7,34 @@ server=10.0.0.1
 ip address replace $server dev lo
 ip address replace 10.2.0.1 dev lo
 
-# Runs commands of the manual with its variables: as the user of the name server, or as the operator if they contain sudo.
+# Runs commands of the manual in a new shell with its variables: as the user of the name server, or as the operator if they
+# contain sudo.
 follow() {
-    local account commands
-    account=$(</root/account)
-    commands="$(manual migrate.md 'Prepare the machine' 1)
-        JDK=/usr/lib/jvm/java-17-openjdk-amd64 LIST=ns1:9876 UNIT=$(</root/unit) PROGRAM=ns
-        ACCOUNT=$account KV=~$account/namesrv/kvConfig.json
-        $(grep -Ev '^(UNIT|KV)=' <<<"$1")"
+    local commands="cd /etc/rocketmq; . ./namesrv.env; $1"
     case $1 in
         *sudo*) as_operator "$commands" ;;
-        *) timeout 30m runuser -u "$account" -- bash -exc "cd; $commands" ;;
+        *) timeout 30m runuser -u "$(</root/account)" -- bash -exc "$commands" ;;
     esac
 }
 
-# Runs code blocks of a section: migrate HEADING NUMBER...
-migrate() {
-    local heading=$1 number
-    shift
-    for number in "$@"; do
-        follow "$(manual migrate.md "$heading" "$number")"
+# Runs code blocks of a section, each in its own shell: follow_blocks PAGE HEADING NUMBER...
+follow_blocks() {
+    local number
+    for number in "${@:3}"; do
+        follow "$(manual "$1" "$2" "$number")"
     done
 }
 
-# Runs a block without check-config and mqadmin, whose requests time out in the emulation, and without compare, which needs a
-# second server. MigrateDocFieldTest runs these commands.
-migrate_without_checks() {
-    follow "$(manual migrate.md "$1" "$2" | grep -Ev 'check-config|mqadmin| compare')"
+migrate() {
+    follow_blocks migrate.md "$@"
+}
+
+production() {
+    follow_blocks migrate-production.md "$@"
+}
+
+controller() {
+    follow_blocks migrate-controller.md "$@"
 }
 
 server_pids() {
@@ -41,7 +42,7 @@ server_pids() {
 }
 
 broker_pid() {
-    systemctl show rocketmq-broker --value --property MainPID | grep -vx 0
+    pgrep -of '^bash -c .*simulate_broker'
 }
 
 # Changes the order configuration, so that an older copy of its file cannot pass a check.
@@ -81,12 +82,13 @@ serves_after_boot() {
 reset_machine() {
     local name
     systemctl stop 'rocketmq-*' 'namesrv*' supervisor
+    pkill -KILL -f '^[^ ]*java |^bash -c .*simulate_broker' || :
     for name in rocketmq namesrv; do
         pkill -KILL -u $name || :
         userdel -fr $name || :
     done
     rm -rf $units/{.,*.wants}/{rocketmq-,namesrv,supervisor}* /etc/{rocketmq,namesrv*,supervisor/conf.d/*} /var/{lib,log}/namesrv \
-        /root/{namesrv,.rocketmq_data,logs} /opt/namesrv* /usr/local/bin/mqnamesrv
+        /root/{namesrv,.rocketmq_data,logs,store} /etc/init.d/rocketmq-all /opt/namesrv* /usr/local/bin/mqnamesrv
     systemctl daemon-reload
     systemctl reset-failed
 }
@@ -95,27 +97,40 @@ reset_machine() {
 install_machine() {
     reset_machine
     echo "$1" >/root/account
-    echo "$2.service" >/root/unit
     grep ns1 /etc/hosts || echo "$server ns1 ns2 ns3" >>/etc/hosts
     [ -d /opt/rocketmq ] || cp -r /share/rocketmq /opt
     useradd -m rocketmq
     install -d -o "$1" /etc/rocketmq
     echo orderMessageEnable=true | install -o "$1" -m 644 /dev/stdin /etc/rocketmq/namesrv.properties
     as_operator "$(unpack_commands; manual install.md 'Build and unpack' 3)"
+    # With the optimizing compiler, the JVM can crash under qemu.
+    manual migrate.md '2. Create a start script' 1 |
+        sed "s/17-openjdk/&-amd64/; s/;ns2:9876;ns3:9876//; s/rocketmq-namesrv/$2/; s/^JVM_OPTIONS=\"/&-XX:TieredStopAtLevel=1/" |
+        install -o "$1" -m 644 /dev/stdin /etc/rocketmq/namesrv.env
     printf '%s\n' '[Unit]' "${@:3}" '[Service]' 'ExecStart=/opt/rocketmq/bin/mqbroker -n 10.2.0.1:9876' \
         '[Install]' WantedBy=multi-user.target >$units/rocketmq-broker.service
 }
 
-# Starts the broker, waits for Apache's server, and prepares the machine as the manual says.
-start_and_prepare() {
-    systemctl enable --now rocketmq-broker
+# Waits for Apache's server, and follows the steps before the switch. MigrateDocFieldTest runs the last block of step 3, because
+# the requests of check-config and mqadmin time out in the emulation, and compare needs a second server.
+prepare() {
     await prints :10911 route $server
     broker_pid >/root/broker-pid
     change_order broker-a:4
-    prints "CGroup: .*/$(</root/unit)" migrate 'What starts your name server?' 1
-    migrate 'Copy the JVM options' 1 2
-    # With the optimizing compiler, the JVM can crash under qemu.
-    sed -i 's/JAVA_OPT_EXT="/&-XX:TieredStopAtLevel=1/' /etc/rocketmq/namesrv.sh
+    # shellcheck disable=SC2016 # the manual's shell expands the variable
+    prints "CGroup: .*/$(follow 'echo "$UNIT"')" migrate '1. Find what starts the server' 1
+    follow "$(
+        manual migrate.md '2. Create a start script' 2
+        manual migrate.md '2. Create a start script' 3
+        echo "${1-}"
+        manual migrate.md '3. Check the settings' 1
+    )"
+}
+
+# Does the same after it has started the broker's unit: start_and_prepare [COMMANDS BEFORE STEP 3]
+start_and_prepare() {
+    systemctl enable --now rocketmq-broker
+    prepare "$@"
 }
 
 # Upgrades to a new directory, and restarts the server with the manual's command that contains a text: upgrade TEXT
@@ -131,14 +146,14 @@ upgrade() {
 
 install_service() {
     manual install.md 'Three servers for production' 1 | install -o admin -m 644 /dev/stdin /home/admin/namesrv.properties
-    migrate 'Install the service' 1
-    follow "$(manual install.md 'Three servers for production' 2 | sed /daemon-reload/q)"
+    follow "cd; $(manual migrate-production.md '1. Install the service' 1)"
+    follow "cd; $(manual install.md 'Three servers for production' 2 | sed /daemon-reload/q)"
     printf '[Service]\nEnvironment=JAVA_OPT_EXT=-XX:TieredStopAtLevel=1\n' | install -D -m 644 /dev/stdin $units/namesrv.service.d/override.conf
     systemctl daemon-reload
 }
 
 start_service() {
-    migrate 'Start the service' 1 2
+    production '3. Start the service' 1 2
     serves namesrv namesrv
     change_order broker-a:2
 }

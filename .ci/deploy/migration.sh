@@ -1,4 +1,4 @@
-# Follows docs/migrate.md for Apache's name server under systemd and supervisord. A check continues with the state that the
+# Follows docs/migrate*.md for Apache's name server under systemd and supervisord. A check continues with the state that the
 # previous one has left, unless it calls install_machine.
 # shellcheck shell=bash source-path=SCRIPTDIR disable=SC2154 # guest.sh sets the variables
 . "$tests/migration-steps.sh"
@@ -17,7 +17,7 @@ END
 # Edits the units that the manual's command lists. systemctl edit needs a terminal, which script provides.
 weaken_dependencies() {
     local name edit
-    edit=$(manual_inline migrate.md 'With systemd' 'systemctl edit')
+    edit=$(manual_inline migrate.md 'If a unit depends on the name server' 'systemctl edit')
     for name in $(migrate 'With systemd' 1 | cut -d = -f 2 | sort -u); do
         SYSTEMD_EDITOR='sed -Ei s/^(Requires|BindsTo|PartOf)=/Wants=/' script -qec "$(sed "s/^sudo //; s/NAME/$name/" <<<"$edit")" /dev/null
     done
@@ -27,7 +27,6 @@ unit_that_a_broker_requires_runs_namesrv() {
     install_machine root rocketmq-namesrv {After,Requires}=rocketmq-namesrv.service
     write_unit
     start_and_prepare
-    migrate_without_checks 'Before the migration' 1
     weaken_dependencies
     migrate 'With systemd' 2
     check_result
@@ -45,10 +44,10 @@ reboot_starts_namesrv_in_the_old_unit() {
 
 production_setup_replaces_the_old_unit() {
     install_service
-    migrate 'Stop the previous server' 1
+    production '2. Stop the previous server' 1
     start_service
     check_result
-    prints 'orderMessageEnable +true' migrate 'Start the service' 3
+    prints 'orderMessageEnable +true' production '3. Start the service' 3
     serves_after_kill namesrv namesrv
 }
 
@@ -57,8 +56,8 @@ reboot_starts_only_the_production_setup() {
 }
 
 way_back_restores_the_old_unit() {
-    prints adminAllowCidrs migrate 'Go back' 1
-    migrate 'From the production setup' 1
+    prints adminAllowCidrs migrate 'Review your settings' 1
+    production 'Go back' 1
     migrate 'Restore the old command' 1
     serves_after_kill apache rocketmq-namesrv
 }
@@ -67,7 +66,7 @@ reboot_starts_apaches_server() {
     serves_after_boot apache rocketmq-namesrv
 }
 
-forking_unit_with_our_name_and_java_8_runs_namesrv() {
+forking_unit_with_hooks_our_name_and_java_8_runs_namesrv() {
     install_machine rocketmq namesrv {After,BindsTo,PartOf}=namesrv.service
     # namesrv reads the version from the file release.
     printf '#!/bin/sh\nexec java "$@"\n' | install -D /dev/stdin /opt/java8/bin/java
@@ -79,8 +78,10 @@ Type=forking
 User=rocketmq
 EnvironmentFile=/etc/rocketmq/environment
 ExecStart=/bin/sh -c 'sh /opt/rocketmq/bin/mqnamesrv & echo $! >/home/rocketmq/pid'
+ExecStartPost=/bin/sleep 1
 ExecStop=/opt/rocketmq/bin/mqshutdown namesrv
 PIDFile=/home/rocketmq/pid
+RemainAfterExit=yes
 KillMode=process
 Restart=always
 [Install]
@@ -93,14 +94,18 @@ END
     serves_after_kill namesrv namesrv
 }
 
+step_2_fails_for_another_user_than_the_servers() {
+    prints 'this user runs no name server' bash -c "$(manual migrate.md '2. Create a start script' 2)"
+}
+
 unit_with_our_name_survives_an_upgrade_and_the_production_setup() {
     as_operator "$(unpack_commands; manual upgrade.md 'With the production setup' 2)"
     serves namesrv namesrv
-    migrate 'Install the service' 2
+    production '1. Install the service' 2
     install_service
     start_service
     prints '^namesrv$' ps -o user= "$(server_pids)"
-    migrate 'From the production setup' 1 2
+    production 'Go back' 1 2
     migrate 'Restore the old command' 1
     serves apache namesrv
     cmp /root/own-unit $units/namesrv.service
@@ -116,6 +121,7 @@ supervisord_runs_and_upgrades_namesrv() {
     write_program 'sh /opt/rocketmq/bin/mqnamesrv'
     systemctl enable --now supervisor
     start_and_prepare
+    manual_inline migrate.md 'With supervisord' PROGRAM= >>/etc/rocketmq/namesrv.env
     write_program /etc/rocketmq/namesrv.sh
     migrate 'With supervisord' 1
     serves namesrv supervisor
@@ -130,9 +136,9 @@ reboot_starts_namesrv_under_supervisord() {
 supervised_server_moves_to_the_production_setup_and_back() {
     install_service
     sed -i 's/^/;/' /etc/supervisor/conf.d/ns.conf
-    follow "$(manual_inline migrate.md 'Stop the previous server' supervisorctl)"
+    follow "$(manual_inline migrate-production.md '2. Stop the previous server' supervisorctl)"
     start_service
-    migrate 'From the production setup' 1
+    production 'Go back' 1
     write_program 'sh /opt/rocketmq/bin/mqnamesrv'
     follow "$(manual_inline migrate.md 'Restore the old command' supervisorctl)"
     serves_after_kill apache supervisor
@@ -148,12 +154,11 @@ controller_moves_into_its_own_service() {
     write_unit -c /etc/rocketmq/namesrv.properties
     printf '%s\n' enableControllerInNamesrv=true controllerDLeger{Group=group,Peers=n0-127.0.0.1:9878,SelfId=n0} \
         >>/etc/rocketmq/namesrv.properties
-    start_and_prepare
+    start_and_prepare "$(manual migrate-controller.md '1. Give the controller its own file' 1)"
     controller_runs_in rocketmq-namesrv
-    migrate_without_checks 'With a controller' 1
-    migrate 'Start the controller at boot' 1
+    controller '2. Install its unit' 1
     migrate 'With systemd' 2
-    migrate_without_checks 'Start the controller at boot' 2
+    follow "$(manual migrate-controller.md '3. Switch both' 1 | grep -v mqadmin)"
     controller_runs_in rocketmq-controller
     serves namesrv rocketmq-namesrv
 }
@@ -161,11 +166,33 @@ controller_moves_into_its_own_service() {
 controller_starts_at_boot_and_moves_back() {
     serves_after_boot namesrv rocketmq-namesrv
     controller_runs_in rocketmq-controller
-    migrate 'Go back with a controller' 1
+    controller 'Go back' 1
     migrate 'Restore the old command' 1
     serves apache rocketmq-namesrv
     controller_runs_in rocketmq-namesrv
     prints disabled systemctl is-enabled rocketmq-controller
+}
+
+init_script_for_both_keeps_its_broker() {
+    install_machine root rocketmq-all
+    install /dev/stdin /etc/init.d/rocketmq-all <<'END'
+#!/bin/sh
+cd /opt/rocketmq/bin || exit
+if [ "$1" = start ]; then
+    nohup sh mqnamesrv >/dev/null 2>&1 &
+    nohup sh mqbroker -n 10.2.0.1:9876 >/dev/null 2>&1 &
+else
+    sh mqshutdown broker
+    sh mqshutdown namesrv
+fi
+END
+    systemctl daemon-reload
+    systemctl start rocketmq-all
+    prepare
+    prints '^MainPID=0$' migrate 'With one unit for name server and broker' 1
+    sed -i 's#sh mqnamesrv#sh /etc/rocketmq/namesrv.sh#' /etc/init.d/rocketmq-all
+    migrate 'By hand or from a script' 1
+    serves namesrv tests
 }
 
 echo >>/var/lib/migration-boots
@@ -174,7 +201,8 @@ case $(wc -l </var/lib/migration-boots) in
     2) check migration reboot_starts_namesrv_in_the_old_unit production_setup_replaces_the_old_unit ;;
     3) check migration reboot_starts_only_the_production_setup way_back_restores_the_old_unit ;;
     4)
-        check migration reboot_starts_apaches_server forking_unit_with_our_name_and_java_8_runs_namesrv \
+        check migration reboot_starts_apaches_server forking_unit_with_hooks_our_name_and_java_8_runs_namesrv \
+            step_2_fails_for_another_user_than_the_servers \
             unit_with_our_name_survives_an_upgrade_and_the_production_setup supervisord_runs_and_upgrades_namesrv
         ;;
     5)
@@ -182,7 +210,7 @@ case $(wc -l </var/lib/migration-boots) in
             controller_moves_into_its_own_service
         ;;
     *)
-        check migration controller_starts_at_boot_and_moves_back
+        check migration controller_starts_at_boot_and_moves_back init_script_for_both_keeps_its_broker
         reset_machine >&2
         return
         ;;

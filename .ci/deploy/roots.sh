@@ -63,7 +63,7 @@ make_rocketmq() {
     [ -d "$work/rocketmq/lib" ] || mvn -B -ntp -f "$checkout/namesrv-server/system-tests/src/test/peers/pom.xml" -Pfield \
         -Drocketmq.version=5.3.3 dependency:copy-dependencies -DexcludeArtifactIds=rocketmq-rocksdb,rocksdbjni,grpc-netty-shaded \
         -DoutputDirectory="$work/rocketmq/lib"
-    for script in mqnamesrv mqcontroller mqbroker mqshutdown; do
+    for script in mqnamesrv mqcontroller mqbroker mqshutdown mqadmin; do
         install -D "$tests/rocketmq-script" "$work/rocketmq/bin/$script"
     done
     install -m 644 "$tests/checks.sh" "$work/rocketmq/bin"

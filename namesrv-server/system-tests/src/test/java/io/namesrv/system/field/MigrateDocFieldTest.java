@@ -26,6 +26,7 @@ import io.namesrv.system.support.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -44,15 +45,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the commands of {@code docs/migrate.md} and {@code docs/upgrade.md}, section by section, for Apache's name server
+ * Runs the commands of {@code docs/migrate*.md} and {@code docs/upgrade.md}, section by section, for Apache's name server
  * 5.5.1 that was started by hand. The list contains a second Apache name server. The test only replaces the values of the
- * variables in the document. The deployment tests cover systemd, supervisord and Compose.
+ * variables in the document. The deployment tests cover systemd, supervisord and containers.
  */
 @Tag("field")
 @Execution(ExecutionMode.CONCURRENT)
 final class MigrateDocFieldTest {
     private static final Duration SECTION_LIMIT = Duration.ofMinutes(5);
-    private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.*$", Pattern.MULTILINE);
+    private static final String START_SCRIPT = "2. Create a start script";
+    private static final String SETTINGS = "3. Check the settings";
+
+    /** A variable whose value the reader must adapt. Only these variables have a comment. */
+    private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.* # .*$", Pattern.MULTILINE);
 
     /**
      * Replaces the programs that affect the whole machine. {@code pgrep} finds only the processes of this test, and
@@ -60,7 +65,7 @@ final class MigrateDocFieldTest {
      */
     private static final String STAND_INS = """
             sudo() { [ "$1" != -u ] || shift 2; "$@"; }
-            pgrep() { command pgrep -a "$@" | grep -F "$FILE" | grep -o '^[0-9]*'; }
+            pgrep() { [ "$1" != -n ] || shift; command pgrep -a "$@" | grep -F "$FILE" | grep -o '^[0-9]*'; }
             systemctl() { [ "$1" != enable ] || eval "$(sed -n 's/^ExecStart=//p' "$3.service") &"; }
             """;
 
@@ -74,9 +79,6 @@ final class MigrateDocFieldTest {
     private NamesrvHome home;
     private int sections;
 
-    /** The exports of earlier sections, because each section runs in a new shell. Here-documents do not count. */
-    private String exports = "";
-
     @BeforeEach
     void create_the_home() throws Exception {
         Map<String, String> settings =
@@ -84,6 +86,9 @@ final class MigrateDocFieldTest {
         settings.put("enableControllerInNamesrv", "false");
         settings.put("adminPort", Integer.toString(FreePorts.forServer()));
         home = NamesrvHome.create(directory, settings);
+        // The shell of this test exits at the first error, which includes the listing of a missing file.
+        Files.writeString(
+                Files.createDirectory(home.path().resolve("namesrv")).resolve("kvConfig.json"), "{\"configTable\":{}}");
     }
 
     /** Starts a broker and two of Apache's servers, with the TLS options in the start script. Returns their clients. */
@@ -103,25 +108,31 @@ final class MigrateDocFieldTest {
                         .toString(),
                 "JDK",
                 BuildPaths.jdk().toString(),
-                "NS",
-                directory.resolve("namesrv.sh").toString(),
-                "ACCOUNT",
-                System.getProperty("user.name"),
+                "SERVER",
+                home.address(),
+                "UNIT",
+                "session-1.scope",
                 "DIR",
                 BuildPaths.home().toString(),
                 "FILE",
                 home.settings().toString(),
                 "LIST",
                 list,
-                "TLS",
-                tls ? "--tls" : "",
+                "JVM_OPTIONS",
+                "-Downer=operator",
                 "CONTROLLER",
                 "127.0.0.1:" + controllerPort));
+
+        String variables = VARIABLE.matcher(blocks("migrate.md", START_SCRIPT).get(0))
+                .replaceAll(variable -> Matcher.quoteReplacement(assignment(variable.group(1))));
+        Files.writeString(
+                home.path().resolve("namesrv.env"),
+                variables + (tls ? inlineCommand("migrate.md", "With TLS", "TLS=") + "\n" : ""));
 
         ApachePeers clients = ApachePeers.of(Clusters.NEWEST, directory, list)
                 .withJvmOptions(tlsOptions)
                 .withJvmOptions("-Dtls.enable=" + tls);
-        run("nohup sh \"$THEIRS/bin/mqnamesrv\" -c \"$FILE\" >/dev/null 2>&1 &");
+        run("cd \"$THEIRS/bin\"; nohup sh mqnamesrv -c \"$FILE\" >/dev/null 2>&1 &");
         processes.add(clients.startBroker(broker));
         for (int port : List.of(home.port(), other.endpoint().port())) {
             await().atMost(SECTION_LIMIT)
@@ -149,33 +160,77 @@ final class MigrateDocFieldTest {
     @Test
     void name_server_is_replaced_upgraded_and_restored() throws Exception {
         startCluster();
-        run(section("migrate.md", "Copy the JVM options"));
 
-        assertThat(run(section("migrate.md", "Before the migration")))
-                .contains("warning: listenPort: cannot listen on", "equal: ");
-        String port = home.address().substring(home.address().indexOf(':'));
-        assertThat(run(section("migrate.md", "Check the capacity").replace(":9876", port)))
+        assertThat(run(preparation())).containsPattern("(?m)^namesrv \\d+\\.\\d+");
+        assertThat(run(checks()))
+                .contains("warning: listenPort: cannot listen on", "ok: no errors", "equal: ")
                 .containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
-        assertThat(run(replacement())).contains("equal: ", "brokers      1 (ALIVE 1)");
+        assertThat(run(replacement()))
+                .contains("\nready\n", "equal: ", "brokers      1 (ALIVE 1)")
+                .doesNotContain("cannot reach");
 
         run(section("upgrade.md", "With your own unit or script"));
         run(inlineCommand("upgrade.md", "With your own unit or script", "mqshutdown"));
-        assertThat(run(section("migrate.md", "Check the result"))).contains("equal: ", "brokers      1 (ALIVE 1)");
+        assertThat(run(section("migrate.md", "5. Verify"))).contains("equal: ", "brokers      1 (ALIVE 1)");
         assertThat(serverCommandLines())
                 .singleElement()
                 .asString()
-                .contains("script=" + BuildPaths.home().toRealPath() + "/bin/mqnamesrv");
+                .contains("script=" + BuildPaths.home().toRealPath() + "/bin/mqnamesrv", " -Downer=operator ");
 
         assertThat(run(wayBack())).contains("equal: ");
         assertThat(serverCommandLines()).singleElement().asString().doesNotContain("io.namesrv.server");
     }
 
     @Test
+    void order_configuration_at_a_relative_path_survives_a_start_in_another_directory() throws Exception {
+        home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
+        saveOrderConfigurationWithoutPeers();
+
+        run(preparation());
+        run(switchByHand());
+
+        assertOrderConfiguration(home.port());
+    }
+
+    @Test
+    void variable_in_the_path_of_the_order_configuration_fails_the_check_until_the_file_is_copied() throws Exception {
+        home.changeSetting("kvConfigPath", "${user.home}/namesrv/kvConfig.json");
+        saveOrderConfigurationWithoutPeers();
+
+        assertThat(run(preparation().stripTrailing() + " || cp \"$KV\" copy.json"))
+                .contains("/bin/${user.home}/namesrv/kvConfig.json\n");
+        assertThat(home.path().resolve("copy.json")).exists();
+        home.changeSetting("kvConfigPath", home.path().resolve("copy.json").toString());
+        run(switchByHand());
+
+        assertOrderConfiguration(home.port());
+    }
+
+    /** Removes the second server from the list, because namesrv could otherwise get data from there. */
+    private void saveOrderConfigurationWithoutPeers() throws Exception {
+        startCluster();
+        Files.writeString(home.path().resolve("namesrv.env"), "LIST=$SERVER\n", StandardOpenOption.APPEND);
+        saveOrderConfiguration(home.address());
+    }
+
+    private void saveOrderConfiguration(String address) throws Exception {
+        ApachePeers.of(Clusters.NEWEST, directory, address)
+                .mqadmin("updateOrderConf", "-t", "orders", "-m", "put", "-v", "field-a:8");
+    }
+
+    private void assertOrderConfiguration(int port) throws Exception {
+        assertThat(ApachePeers.of(Clusters.NEWEST, directory, "127.0.0.1:" + port)
+                        .mqadmin("updateOrderConf", "-t", "orders", "-m", "get"))
+                .contains("field-a:8");
+    }
+
+    @Test
     void broker_is_drained_at_apaches_servers_before_the_replacement() throws Exception {
         Clusters.createTopic(startCluster(), broker);
-        run(section("migrate.md", "Copy the JVM options"));
+        run(startScript());
         values.put("GROUP", "field-a");
-        String drain = section("migrate.md", "With one unit for name server and broker");
+        String drain =
+                blocks("migrate.md", "With one unit for name server and broker").get(1);
         NamesrvAddress server = new NamesrvAddress(home.port(), false);
 
         run(drain);
@@ -188,17 +243,17 @@ final class MigrateDocFieldTest {
     @Test
     void production_file_keeps_the_settings_of_apaches_file_but_not_its_paths() throws Exception {
         startCluster();
-        run(section("migrate.md", "Copy the JVM options"));
-        run(section("migrate.md", "Before the migration"));
-        run(replacement());
+        run(preparation());
+        run(switchByHand());
         home.changeSetting("orderMessageEnable", "true");
         home.changeSetting("kvConfigPath", "/home/rocketmq/kvConfig.json");
         String install = Files.readString(BuildPaths.home().resolve("docs/install.md"));
         Path production = Files.createDirectory(home.path().resolve("production"));
         Files.writeString(production.resolve("namesrv.properties"), install.split("```(properties)?", -1)[1]);
 
-        run("cd production\n" + blocks("migrate.md", "Install the service").get(0));
-        run(inlineCommand("migrate.md", "Stop the previous server", "mqshutdown"));
+        run("cd production\n"
+                + blocks("migrate-production.md", "1. Install the service").get(0));
+        run(inlineCommand("migrate-production.md", "2. Stop the previous server", "mqshutdown"));
 
         assertThat(serverCommandLines()).isEmpty();
         assertThat(run("\"$OURS/bin/mqnamesrv\" -p -c production/namesrv.properties")
@@ -214,30 +269,26 @@ final class MigrateDocFieldTest {
     @Test
     void apaches_server_gets_the_order_configurations_of_the_production_setup() throws Exception {
         startCluster();
+        run(startScript());
+        String file = directory.resolve("never-saved/kvConfig.json").toString();
+        home.changeSetting("kvConfigPath", file);
         NamesrvProcess service = processes.add(NamesrvProcess.start(
                 Files.createDirectory(directory.resolve("service")),
                 FreePorts.forServer(),
                 Map.of(
                         "kvConfigPath",
                         directory.resolve("service/kvConfig.json").toString())));
-        ApachePeers.of(Clusters.NEWEST, directory, service.address())
-                .mqadmin("updateOrderConf", "-t", "orders", "-m", "put", "-v", "field-a:8");
-        values.put("KV", directory.resolve("kvConfig.json").toString());
+        saveOrderConfiguration(service.address());
         Files.createFile(home.path().resolve("namesrv.service"));
 
-        run(blocks("migrate.md", "From the production setup")
+        run(blocks("migrate-production.md", "Go back")
                 .get(0)
                 .replace(
                         "/var/lib/namesrv/namesrv", directory.resolve("service").toString()));
 
         NamesrvProcess apache = processes.add(NamesrvProcess.startApache(
-                Clusters.NEWEST,
-                directory.resolve("back"),
-                FreePorts.forServer(),
-                Map.of("kvConfigPath", values.get("KV"))));
-        assertThat(ApachePeers.of(Clusters.NEWEST, directory, apache.address())
-                        .mqadmin("updateOrderConf", "-t", "orders", "-m", "get"))
-                .contains("field-a:8");
+                Clusters.NEWEST, directory.resolve("back"), FreePorts.forServer(), Map.of("kvConfigPath", file)));
+        assertOrderConfiguration(apache.endpoint().port());
     }
 
     @ParameterizedTest
@@ -246,16 +297,19 @@ final class MigrateDocFieldTest {
         home.changeSetting("enableControllerInNamesrv", "true");
         startCluster();
 
-        run(section("migrate.md", "Copy the JVM options"));
-        run(section("migrate.md", "With a controller"));
-        List<String> controller = blocks("migrate.md", "Start the controller at boot");
-        String byHand = Matcher.quoteReplacement(inlineCommand("migrate.md", "Start the controller at boot", "nohup"));
-        String start = systemd ? controller.get(1) : controller.get(1).replaceFirst("sudo systemctl .*", byHand);
+        String page = "migrate-controller.md";
+        run(startScript() + section(page, "1. Give the controller its own file") + section("migrate.md", SETTINGS));
+        String start = section(page, "3. Switch both");
+        if (!systemd) {
+            String byHand = inlineCommand(page, "3. Switch both", "nohup");
+            start = start.replaceFirst("sudo systemctl .*", Matcher.quoteReplacement(byHand));
+        }
 
-        assertThat(run(controller.get(0))).contains("\nUser=" + values.get("ACCOUNT") + "\n");
+        assertThat(run(section(page, "2. Install its unit")))
+                .contains("\nUser=" + System.getProperty("user.name") + "\n");
         run(section("migrate.md", "By hand or from a script"));
         assertThat(run(start)).contains("#ControllerLeaderId\tn0");
-        assertThat(run(section("migrate.md", "Check the result"))).contains("equal: ");
+        assertThat(run(section("migrate.md", "5. Verify"))).contains("equal: ");
     }
 
     @Test
@@ -274,13 +328,11 @@ final class MigrateDocFieldTest {
         Clusters.createTopic(clients, broker);
 
         try (Traffic traffic = Traffic.start(clients, "traffic")) {
-            assertThat(runWithTls(section("migrate.md", "Copy the JVM options"), traffic))
-                    .contains("\n-Dtls.server.mode=enforcing\n");
-            assertThat(runWithTls(section("migrate.md", "Before the migration"), traffic))
-                    .contains("equal: ");
-            assertThat(runWithTls(section("migrate.md", "Check the capacity"), traffic))
+            assertThat(runWithTls(preparation(), traffic)).contains("\n-Dtls.server.mode=enforcing\n");
+            assertThat(runWithTls(checks(), traffic))
+                    .contains("equal: ")
                     .doesNotContain("Exception")
-                    .containsPattern("(?m)^[1-9]\\d*\\s*\\z");
+                    .containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
             assertThat(runWithTls(replacement(), traffic))
                     .contains("equal: ", "brokers      1 (ALIVE 1)")
                     .doesNotContain("cannot be queried");
@@ -313,36 +365,56 @@ final class MigrateDocFieldTest {
                 .toList();
     }
 
+    private static String startScript() throws IOException {
+        List<String> blocks = blocks("migrate.md", START_SCRIPT);
+        return blocks.get(1) + blocks.get(2);
+    }
+
+    private static String preparation() throws IOException {
+        return startScript() + blocks("migrate.md", SETTINGS).get(0);
+    }
+
+    private String checks() throws IOException {
+        return blocks("migrate.md", SETTINGS).get(1).replace(":9876", ":" + home.port());
+    }
+
+    /** Returns the commands up to the readiness of the new server, without the wait for its brokers. */
+    private static String switchByHand() throws IOException {
+        return section("migrate.md", "By hand or from a script")
+                + blocks("migrate.md", "5. Verify").get(0);
+    }
+
     private static String replacement() throws IOException {
-        return section("migrate.md", "By hand or from a script") + section("migrate.md", "Check the result");
+        return switchByHand() + blocks("migrate.md", "5. Verify").get(1);
     }
 
     private static String wayBack() throws IOException {
         List<String> restore = blocks("migrate.md", "Restore the old command");
-        return section("migrate.md", "Go back") + restore.get(1) + restore.get(2);
+        List<String> checks = restore.get(2).lines().toList();
+        return section("migrate.md", "Review your settings")
+                + restore.get(1)
+                + "until %s | grep -q field-a; do sleep 1; done\n%s\n".formatted(checks.get(0), checks.get(1));
     }
 
-    /** Runs the commands in a shell that exits at the first error, with units in its directory. Returns their output. */
+    private String assignment(String variable) {
+        assertThat(values).containsKey(variable);
+        return variable + "='" + values.get(variable) + "'";
+    }
+
+    /**
+     * Runs the commands in a new shell that has loaded the variables and exits at the first error, with units in its
+     * directory. Returns their output.
+     */
     private String run(String commands) throws Exception {
-        StringBuilder script = new StringBuilder(STAND_INS);
-        values.forEach(
-                (name, value) -> script.append(name).append("='").append(value).append("'\n"));
-        script.append(exports);
-        commands.lines()
-                .takeWhile(line -> !line.contains("<<"))
-                .filter(line -> line.startsWith("export "))
-                .forEach(line -> exports += line + "\n");
-        script.append(
-                VARIABLE.matcher(commands.replace("/etc/systemd/system/", "")).replaceAll(variable -> {
-                    assertThat(values).containsKey(variable.group(1));
-                    return "";
-                }));
+        String script = STAND_INS + assignment("DIR") + "\nTLS=\n. ./namesrv.env\n"
+                + VARIABLE.matcher(commands.replace("/etc/systemd/system/", ""))
+                        .replaceAll(variable -> Matcher.quoteReplacement(assignment(variable.group(1))));
         Path user = home.path();
         Map<String, String> environment = Map.of(
                 "PATH", System.getenv("PATH"),
                 "JAVA_HOME", BuildPaths.jdk().toString(),
                 "JAVA_OPT_EXT", "-Xms64m -Xmx256m -Duser.home=" + user);
-        List<String> command = List.of("sh", "-eux", "-c", script.toString());
+        List<String> command = List.of("sh", "-eux", "-c", script);
         try (ChildProcess shell = ChildProcess.start("section-" + ++sections, user, environment, command)) {
             int exitCode = shell.awaitExit(SECTION_LIMIT);
             assertThat(exitCode).as(shell.output()).isZero();
