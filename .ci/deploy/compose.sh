@@ -99,7 +99,8 @@ upgrade_keeps_them() {
 way_back_keeps_them() {
     prints comparePeers follow "$(manual migrate.md 'Review your settings' 1)"
     # shellcheck disable=SC2016 # the manual's shell expands the variable
-    printf '%s\n' "image: $apache" "volumes: ['./ns-data:$(follow 'dirname "$KV"')']" | write_file
+    directory=$(follow 'dirname "$KV"')
+    printf '%s\n' "image: $apache" "volumes: ['./ns-data:$directory']" | write_file
     follow "$(block '4. Switch' 2)"
     serves $apache
 }
