@@ -201,6 +201,8 @@ final class MigrateDocFieldTest {
                 .contains("/bin/${user.home}/namesrv/kvConfig.json\n");
         assertThat(home.path().resolve("copy.json")).exists();
         home.changeSetting("kvConfigPath", home.path().resolve("copy.json").toString());
+        assertThat(run(section("migrate.md", "If the key/value file is not listed")))
+                .contains("/copy.json\n");
         run(switchByHand());
 
         assertOrderConfiguration(home.port());
