@@ -137,7 +137,8 @@ class HostileNamesBrowserTest {
                 browser.script(
                         "return [...document.querySelectorAll('.copy code')].map(code => code.innerText).find(text => text.includes('dismiss'))");
         assertThat(command)
-                .isEqualToIgnoringCase("mqnamesrv dismiss " + ShellQuoting.quote(NameEscapes.escape(broker.name() + "/0")));
+                .isEqualToIgnoringCase(
+                        "mqnamesrv dismiss " + ShellQuoting.quote(NameEscapes.escape(broker.name() + "/0")));
     }
 
     private void assertNoOverflow() {

@@ -144,7 +144,8 @@ final class SloppyFilesFieldTest {
             for (TestBroker broker : brokers) {
                 connections.add(register(apache.endpoint().connect(), broker));
             }
-            Socket nameless = register(apache.endpoint().connect(), broker(SloppyFile.BLANK.read("c1"), "", "10.0.0.3:10911"));
+            Socket nameless =
+                    register(apache.endpoint().connect(), broker(SloppyFile.BLANK.read("c1"), "", "10.0.0.3:10911"));
             connections.add(nameless);
             NamesrvProcess ours = processes.add(NamesrvProcess.start(
                     directory,

@@ -96,20 +96,19 @@ final class ApacheComparisonTest {
         try (NamesrvProcess apache = new NamesrvUnderTest(version).start(directory, Map.of());
                 NamesrvProcess ours = NamesrvProcess.start(directory);
                 ComparedConnection client = new ComparedConnection(ours, apache)) {
-            String otherCluster = pick(List.of(SloppyFile.values())).read("OtherCluster");
-            for (int i = 0; i < GROUPS.size() + SloppyFile.values().length; i++) {
+            List<SloppyFile> files = List.of(SloppyFile.values());
+            String otherCluster = pick(files).read("OtherCluster");
+            for (int i = 0; i < GROUPS.size() + files.size(); i++) {
                 boolean sloppy = i >= GROUPS.size();
                 String host = "127.0.1." + (i + 1);
                 // All members of a group have the same zone and flag (bug 16).
                 TestBroker template = TestBroker.master()
                         .cluster(i < 3 ? "DefaultCluster" : otherCluster)
-                        .name(sloppy ? drawName(SloppyFile.values()[i - GROUPS.size()]) : GROUPS.get(i))
+                        .name(sloppy ? drawName(files.get(i - GROUPS.size())) : GROUPS.get(i))
                         .with("enableActingMaster", i % 2 == 0)
                         .with("__ZONE_NAME", pick(ZONES));
                 groups.add(new ComparedGroup(
-                        template,
-                        sloppy ? pick(List.of(SloppyFile.values())).read(host) : host,
-                        () -> new ComparedConnection(ours, apache)));
+                        template, sloppy ? pick(files).read(host) : host, () -> new ComparedConnection(ours, apache)));
             }
             for (int step = 1; step <= STEPS; step++) {
                 Change change = pick(List.of(Change.values()));

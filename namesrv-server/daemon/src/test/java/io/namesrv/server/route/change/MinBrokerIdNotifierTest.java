@@ -32,8 +32,9 @@ class MinBrokerIdNotifierTest {
                 .notifyMinBrokerIdChanged(List.of(
                         new MinBrokerIdChange("b1", 1, "10.0.0.1:1", Optional.empty(), Optional.empty(), recipients)));
 
-        var ignoredName = verify(sender).sendOneway(eq("broker_2:1"), any(), any());
-        var ignoredAddress = verify(sender).sendOneway(eq("fe80::1%eth0:1"), any(), any());
+        for (String address : List.of("broker_2:1", "fe80::1%eth0:1")) {
+            var ignored = verify(sender).sendOneway(eq(address), any(), any());
+        }
         verifyNoMoreInteractions(sender);
     }
 }
