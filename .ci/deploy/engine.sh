@@ -3,6 +3,7 @@
 
 image=$(basename /share/namesrv-*.tar.gz .tar.gz | sed 's/-/:/')
 export COMPOSE_HTTP_TIMEOUT=$patience
+echo 'Defaults env_keep += "COMPOSE_HTTP_TIMEOUT"' >/etc/sudoers.d/compose
 
 # Starts Docker with the stand-in for the base image. Without the optimizing compiler, the emulation is faster.
 start_docker() {
