@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,8 +145,8 @@ final class SloppyFilesFieldTest {
             for (TestBroker broker : brokers) {
                 connections.add(register(apache.endpoint().connect(), broker));
             }
-            Socket nameless =
-                    register(apache.endpoint().connect(), broker(SloppyFile.BLANK.read("c1"), "", "10.0.0.3:10911"));
+            TestBroker namelessBroker = broker(SloppyFile.BLANK.read("c1"), "", "10.0.0.3:10911");
+            Socket nameless = register(apache.endpoint().connect(), namelessBroker);
             connections.add(nameless);
             NamesrvProcess ours = processes.add(NamesrvProcess.start(
                     directory,
@@ -163,10 +164,16 @@ final class SloppyFilesFieldTest {
                     .allSatisfy((group, perm) -> assertThat(perm).isEqualTo(246));
             assertThat(compare(ours, apache).out()).contains("/0 10.0.0.3:10911 is missing at " + ours.address());
 
-            for (int i = 0; i < brokers.size(); i++) {
-                register(connections.get(i), brokers.get(i).counter(2).topics(new Topic("invoices")));
-            }
-            await().atMost(LIMIT).until(() -> route(ours, "invoices").perms().size() == brokers.size());
+            // A server reads the topics again only when it borrows the brokers, about two minutes after its start.
+            await().pollInterval(Duration.ofSeconds(5))
+                    .atMost(LIMIT.multipliedBy(3))
+                    .until(() -> {
+                        register(nameless, namelessBroker);
+                        for (int i = 0; i < brokers.size(); i++) {
+                            register(connections.get(i), withTopic(brokers.get(i), "invoices"));
+                        }
+                        return route(ours, "invoices").perms().size() == brokers.size();
+                    });
 
             nameless.close();
             await().atMost(LIMIT).until(() -> !route(apache, "orders").perms().containsKey(""));
@@ -193,6 +200,12 @@ final class SloppyFilesFieldTest {
                 .addr(address)
                 .with("compressed", false)
                 .topics(new Topic("orders").perm(246), new Topic(cluster), new Topic(name));
+    }
+
+    private static TestBroker withTopic(TestBroker broker, String topic) {
+        return broker.counter(2)
+                .topics(Stream.concat(broker.topics().stream(), Stream.of(new Topic(topic)))
+                        .toArray(Topic[]::new));
     }
 
     private static Socket register(Socket connection, TestBroker broker) throws IOException {
