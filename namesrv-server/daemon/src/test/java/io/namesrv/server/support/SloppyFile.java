@@ -6,7 +6,9 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Properties;
+import java.util.stream.IntStream;
 
 /** What can follow a value in the file of a broker. The broker reads the file as Latin-1, and registers the whole text. */
 public enum SloppyFile {
@@ -41,5 +43,21 @@ public enum SloppyFile {
             throw new UncheckedIOException(e);
         }
         return file.getProperty("key");
+    }
+
+    /**
+     * Returns a numbered name that shares no hash bucket with other names. Otherwise, the order of the groups in the
+     * routes of Apache's server would depend on the times of their registrations.
+     */
+    public String nameBeside(List<String> others, int firstNumber) {
+        return IntStream.range(firstNumber, firstNumber + 1000)
+                .mapToObj(number -> read("broker-" + number))
+                .filter(name -> others.stream().noneMatch(other -> bucketOf(other) == bucketOf(name)))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int bucketOf(String name) {
+        return (name.hashCode() ^ (name.hashCode() >>> 16)) & 15;
     }
 }

@@ -135,10 +135,11 @@ final class SloppyFilesFieldTest {
     @ValueSource(strings = {"4.9.7", "5.5.1"})
     void server_follows_an_apache_peer_that_has_such_brokers(String version) throws Exception {
         List<TestBroker> brokers = new ArrayList<>();
-        for (SloppyFile file : SloppyFile.values()) {
-            brokers.add(broker(file.read("c1"), file.read("b1"), file.read("10.0.0.1") + ":10911"));
-        }
         brokers.add(broker("", "b2", ":10911"));
+        for (SloppyFile file : SloppyFile.values()) {
+            String name = file.nameBeside(brokers.stream().map(TestBroker::name).toList(), 0);
+            brokers.add(broker(file.read("c1"), name, file.read("10.0.0.1") + ":10911"));
+        }
         List<Socket> connections = new ArrayList<>();
         try (Processes processes = new Processes()) {
             NamesrvProcess apache = processes.add(new NamesrvUnderTest(version).start(directory, Map.of()));
