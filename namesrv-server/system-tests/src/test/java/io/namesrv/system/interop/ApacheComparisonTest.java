@@ -30,8 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -121,18 +119,8 @@ final class ApacheComparisonTest {
         }
     }
 
-    /** Returns a name from a sloppy file that shares no hash bucket with another group. */
     private String drawName(SloppyFile file) {
-        Set<Integer> used = groups.stream().map(group -> bucketOf(group.name())).collect(Collectors.toSet());
-        return random.ints(1000, 0, 1000)
-                .mapToObj(number -> file.read("broker-" + number))
-                .filter(name -> !used.contains(bucketOf(name)))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static int bucketOf(String name) {
-        return (name.hashCode() ^ (name.hashCode() >>> 16)) & 15;
+        return file.nameBeside(groups.stream().map(ComparedGroup::name).toList(), random.nextInt(1000));
     }
 
     private void apply(Change change, ComparedGroup group, ComparedConnection client) throws Exception {
