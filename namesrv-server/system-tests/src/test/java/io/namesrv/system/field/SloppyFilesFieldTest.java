@@ -8,19 +8,24 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
 import io.namesrv.server.support.SloppyFile;
+import io.namesrv.server.support.TcpRelay;
+import io.namesrv.server.support.TestAuthority;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
+import io.namesrv.system.peers.Credentials;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.NamesrvUnderTest;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.Route;
+import io.namesrv.system.peers.SecuredNamesrv;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -111,6 +117,27 @@ final class SloppyFilesFieldTest {
                 .run("sh", "-c", command);
         assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
         return result.err();
+    }
+
+    /** The signature covers the name. Only a broker of 5.x signs its requests. */
+    @Test
+    void broker_with_a_chinese_remark_registers_with_a_signature_over_tls() throws Exception {
+        String name = SloppyFile.CHINESE_REMARK_AFTER_TAB.read("broker-a");
+        BrokerSetup master = Credentials.RIGHT.broker(Clusters.NEWEST).with("brokerName", name);
+        TestAuthority authority = new TestAuthority();
+        try (Processes processes = new Processes()) {
+            NamesrvProcess namesrv =
+                    processes.add(SecuredNamesrv.ACL_AND_TLS.start(Clusters.NEWEST, directory, authority));
+            TcpRelay relay = processes.add(TcpRelay.withProxyHeader(
+                    Credentials.RIGHT.brokersAddress, namesrv.endpoint().port(), InetAddress.getLoopbackAddress()));
+            ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, relay.address())
+                    .withJvmOptions(Credentials.RIGHT.tlsOptions(directory, authority));
+            processes.add(peers.startBroker(master));
+
+            namesrv.awaitCondition(
+                    "the registration", LIMIT, () -> namesrv.output().contains("register broker cluster=right "));
+            assertThat(namesrv.output()).doesNotContain("access denied");
+        }
     }
 
     /** Only a broker of 4.x accepts this permission. */

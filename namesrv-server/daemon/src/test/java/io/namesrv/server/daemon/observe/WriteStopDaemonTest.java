@@ -16,6 +16,7 @@ import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.support.BrokerPort;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.SloppyFile;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -102,6 +103,23 @@ class WriteStopDaemonTest {
         return http.json("/api/v1/problems").getList("items", JSONObject.class).stream()
                 .map(problem -> problem.getJSONObject("cause").getString("text"))
                 .toList();
+    }
+
+    /** Without a usable host, the probe connects to the address from which the master has registered. */
+    @Test
+    @MostlyWaits
+    void master_with_remarks_after_its_name_and_its_host_gets_a_write_stop() throws Exception {
+        SloppyFile file = SloppyFile.CHINESE_REMARK;
+        daemon.register(
+                firstBroker().name(file.read("b1")).addr(first.address().replace(":", file.read("") + ":")),
+                numbered(2).addr(second.address()).topics(new Topic("shared"), new Topic("b2")));
+        await().until(() -> first.probes() > 0 && second.probes() > 0);
+
+        first.setSuspended(true);
+        awaitShared(file.read("b1") + "=4 b2=6");
+
+        first.setSuspended(false);
+        awaitShared(file.read("b1") + "=6 b2=6");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.SloppyFile;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
@@ -36,6 +37,8 @@ import java.util.regex.Pattern;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class AddressViewsDaemonTest {
     private static final Request ROUTE = Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t1");
@@ -113,6 +116,18 @@ final class AddressViewsDaemonTest {
                 .isEqualTo(registered);
         assertThat(daemon.request(slave().register()).fields())
                 .isEqualTo(Map.of("masterAddr", TestBroker.ADDR, "haServerAddr", TestBroker.HA));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void pattern_maps_a_sloppy_broker_only_if_the_result_is_a_valid_address(SloppyFile file) throws Exception {
+        start(LOCAL + "- {name: nat, networks: 10.0.0.0/8, pattern: 'nat:{port+1}'}");
+        daemon.register(master().name(file.read("b2")).addr("b2:20911"));
+        daemon.register(master().name("b3").addr(file.read("10.0.0.3") + ":30911"));
+
+        assertThat(addresses(query(ROUTE)))
+                .containsExactlyInAnyOrder("b1-0.mq:10911", "b1-1.mq:10911", "b2:20911", "b3-0.mq:30911");
+        assertThat(addresses(query(ROUTE.with("addressView", "nat")))).contains("nat:20912");
     }
 
     @Test
