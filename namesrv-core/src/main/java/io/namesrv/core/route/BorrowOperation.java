@@ -73,15 +73,11 @@ final class BorrowOperation {
                 && member.dataVersion().stateVersion() > offered.stateVersion();
     }
 
-    /**
-     * Returns the members of the group that conflict with {@code broker}. A member conflicts if it has the same ID, has
-     * the same address, or is in a different cluster.
-     */
+    /** Returns the members of the group that have the ID or the address of {@code broker}. */
     private static List<BrokerLiveInfo> replacedBy(RouteTables tables, Broker broker) {
         return tables.members(broker.brokerName()).stream()
                 .filter(live -> live.brokerId() == broker.brokerId()
-                        || live.brokerAddr().equals(broker.brokerAddr())
-                        || !live.clusterName().equals(broker.clusterName()))
+                        || live.brokerAddr().equals(broker.brokerAddr()))
                 .toList();
     }
 
@@ -89,7 +85,8 @@ final class BorrowOperation {
     BorrowResult apply(List<BrokerOffer> offers, RouteSnapshot rows, boolean replaceOverrides) {
         Set<String> copied = new HashSet<>();
         Set<String> withNewVersion = new HashSet<>();
-        for (BrokerOffer offer : offers) {
+        for (BrokerOffer reported : offers) {
+            BrokerOffer offer = inCluster(reported, clusterOf(reported, rows));
             Broker broker = offer.broker();
             if (!lacks(tables, offer, true, now)
                     || !admit(tables.quota.checkBorrowed(offer.member(), replacedBy(tables, broker)))) {
@@ -115,6 +112,35 @@ final class BorrowOperation {
                 .ifPresent(group -> writeTopics(
                         group.brokerName(), rows, replaceOverrides || withNewVersion.contains(group.minBrokerAddr())));
         return new BorrowResult(transaction.commit(Cause.RESTORED, Optional.empty()), List.copyOf(added), skipped);
+    }
+
+    /**
+     * Returns the cluster for an offered broker: that of the members that precede it, as in a registration.
+     *
+     * <p>Apache's server and older peers can report a master in the cluster of its slave. A known broker therefore
+     * changes its cluster only if it has the topic that each broker names after its own cluster.
+     */
+    private String clusterOf(BrokerOffer offer, RouteSnapshot rows) {
+        Broker broker = offer.broker();
+        return tables.precedingMembers(broker).stream()
+                .findFirst()
+                .or(() -> tables.live(broker.brokerName(), broker.brokerAddr())
+                        .filter(own -> own.brokerId() == broker.brokerId())
+                        .filter(own -> rows.topics().stream()
+                                .noneMatch(topic -> topic.topic().equals(broker.clusterName()))))
+                .map(BrokerLiveInfo::clusterName)
+                .orElse(broker.clusterName());
+    }
+
+    private static BrokerOffer inCluster(BrokerOffer offer, String cluster) {
+        Member member = offer.member();
+        return new BrokerOffer(
+                new Member(
+                        member.broker().inCluster(cluster),
+                        member.dataVersion(),
+                        member.filterServers(),
+                        member.remainingMillis()),
+                offer.heardAt());
     }
 
     private BrokerLiveInfo entryOf(BrokerOffer offer, Optional<BrokerLiveInfo> previous) {
@@ -146,6 +172,9 @@ final class BorrowOperation {
                 tables.removed.add(Member.of(other, List.of()), OptionalLong.empty());
             }
         }
+        tables.members(live.brokerName()).stream()
+                .filter(other -> !other.clusterName().equals(live.clusterName()))
+                .forEach(other -> transaction.moveMember(other, live.clusterName()));
         addrs.put(live.brokerId(), live.brokerAddr());
         transaction.putBroker(live);
         transaction.regroup(live.clusterName(), live.brokerName(), addrs);

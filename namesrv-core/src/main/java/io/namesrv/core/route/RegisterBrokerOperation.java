@@ -36,7 +36,11 @@ final class RegisterBrokerOperation {
     private final RouteTables tables;
     private final RouteTransaction transaction;
     private final Registration registration;
+
+    /** The broker in the cluster of its group, which can differ from {@link #statedCluster}. */
     private final Broker broker;
+
+    private final String statedCluster;
     private final ConnectionId connection;
 
     /** The host that has opened the connection. */
@@ -46,6 +50,9 @@ final class RegisterBrokerOperation {
 
     /** The members of the group before the registration. */
     private final List<BrokerLiveInfo> members;
+
+    /** The members that come before the broker. If there are any, they decide the cluster. */
+    private final List<BrokerLiveInfo> preceding;
 
     /**
      * The members of the group after the registration: id → address. If the registration changes the id of the broker,
@@ -73,8 +80,13 @@ final class RegisterBrokerOperation {
             RouteTables tables, Registration registration, ConnectionId connection, String host, long now) {
         this.tables = tables;
         this.transaction = new RouteTransaction(tables);
-        this.registration = registration;
-        this.broker = registration.broker();
+        this.preceding = tables.precedingMembers(registration.broker());
+        this.statedCluster = registration.broker().clusterName();
+        this.broker = registration
+                .broker()
+                .inCluster(
+                        preceding.isEmpty() ? statedCluster : preceding.get(0).clusterName());
+        this.registration = new Registration(broker, registration.table(), registration.filterServers());
         this.connection = connection;
         this.host = host;
         this.now = now;
@@ -153,7 +165,7 @@ final class RegisterBrokerOperation {
         Stream<BrokerLiveInfo> rivals = members.stream()
                 .filter(member -> member.brokerId() == broker.brokerId()
                         ? !hasSameAddr(member) && broker.hasRole()
-                        : !member.clusterName().equals(broker.clusterName()));
+                        : !member.clusterName().equals(statedCluster));
         return Stream.concat(rivals, displacedBrokers.stream())
                 .filter(live -> live.state() == BrokerState.ALIVE)
                 .filter(live -> !registration.table().dataVersion().isNewerThan(live.dataVersion()))
@@ -262,7 +274,6 @@ final class RegisterBrokerOperation {
      */
     private void writeTopics(RegistrationTopicWriter topics, boolean sameVersion, boolean deleteMissing) {
         RegistrationCache cache = tables.registrationCache;
-        List<BrokerLiveInfo> preceding = precedingMembers();
         if (preceding.stream().anyMatch(live -> live.lease().state() == Lease.State.REGISTERED)) {
             cache.remove(broker);
         } else if (!broker.isMaster() && broker.actingMaster() == ActingMasterSupport.UNSPECIFIED) {
@@ -311,14 +322,6 @@ final class RegisterBrokerOperation {
         return holder != null
                 && holder.lease().state() != Lease.State.REGISTERED
                 && !holder.connection().equals(connection);
-    }
-
-    /** Returns the other members with a smaller id. A member without a role comes after all members that have one. */
-    private List<BrokerLiveInfo> precedingMembers() {
-        return members.stream()
-                .filter(member -> member.broker().hasRole() && !hasSameAddr(member))
-                .filter(member -> member.brokerId() < broker.brokerId() || !broker.hasRole())
-                .toList();
     }
 
     private BrokerLiveInfo newEntry(int previousRegistrations) {

@@ -124,7 +124,7 @@ public final class RouteInfoManager {
     // ---- register, look up, unregister, evict
 
     /**
-     * Registers a broker with its topics.
+     * Registers a broker with its topics. The member with the smallest id decides the cluster of the whole group.
      *
      * @param connection the connection over which the registration arrived; its close removes the broker
      * @param host the host that has opened the connection. A new broker replaces brokers of other groups at its address
@@ -158,14 +158,14 @@ public final class RouteInfoManager {
     }
 
     /**
-     * Removes a broker at its own request. Has no effect unless the address belongs to the given group and cluster. The
-     * broker id is not checked, as in NameServer 5.3.3.
+     * Removes a broker at its own request. Has no effect unless the address belongs to the given group. A registered
+     * master must also name its cluster. The broker id is not checked, as in NameServer 5.3.3.
      */
     public BrokerRemovalResult unregisterBroker(
             String cluster, String brokerName, String addr, ConnectionId connection) {
         return write(() -> LeaseOperations.apply(
                 tables,
-                tables.live(cluster, brokerName, addr).stream().toList(),
+                tables.sender(cluster, brokerName, addr).stream().toList(),
                 lease -> Optional.empty(),
                 Cause.UNREGISTER,
                 Optional.of(connection)));
@@ -330,10 +330,10 @@ public final class RouteInfoManager {
 
     /**
      * Records a heartbeat. As in NameServer 5.3.3, each query for the data version of a broker also counts as a
-     * heartbeat. Has no effect if the broker is not registered.
+     * heartbeat. Has no effect if the broker is not registered, or if a registered master names another cluster.
      */
     public HeartbeatResult heartbeat(String cluster, String brokerName, String addr) {
-        return heartbeat(() -> tables.live(cluster, brokerName, addr));
+        return heartbeat(() -> tables.sender(cluster, brokerName, addr));
     }
 
     private HeartbeatResult heartbeat(Supplier<Optional<BrokerLiveInfo>> sender) {

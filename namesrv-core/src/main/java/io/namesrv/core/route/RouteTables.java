@@ -5,6 +5,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MasterAddress;
+import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.RouteTableSizes;
@@ -118,6 +119,16 @@ final class RouteTables {
         return live(brokerName, addr).filter(live -> live.clusterName().equals(cluster));
     }
 
+    /**
+     * Returns the sender of a heartbeat or unregistration. Only a master that has registered here must name its
+     * cluster, because any other broker can be stored in a cluster that it has not stated.
+     */
+    Optional<BrokerLiveInfo> sender(String cluster, String brokerName, String addr) {
+        return live(brokerName, addr)
+                .filter(live ->
+                        live.clusterName().equals(cluster) || !live.broker().isMaster() || !live.hasRegisteredHere());
+    }
+
     /** Returns the brokers of a cluster that have this address; usually at most one. */
     Stream<BrokerLiveInfo> brokersAt(String cluster, String addr) {
         return brokerLiveTable.tailMap(new BrokerKey("", addr)).values().stream()
@@ -173,6 +184,15 @@ final class RouteTables {
             }
         });
         return members;
+    }
+
+    /** Returns the other members with a smaller id. A member without a role comes after all members that have one. */
+    List<BrokerLiveInfo> precedingMembers(Broker broker) {
+        return members(broker.brokerName()).stream()
+                .filter(member ->
+                        member.broker().hasRole() && !member.brokerAddr().equals(broker.brokerAddr()))
+                .filter(member -> member.brokerId() < broker.brokerId() || !broker.hasRole())
+                .toList();
     }
 
     /**

@@ -20,12 +20,14 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
+import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +37,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests broker groups that move to another cluster. All members of a group belong to the cluster of its latest
- * registration.
- */
+/** Tests members that state different clusters. The member with the smallest id decides the cluster of its group. */
 class ClusterMoveTest {
     private final TestTables tables = new TestTables();
 
@@ -49,7 +50,7 @@ class ClusterMoveTest {
     }
 
     @Test
-    void whole_group_moves_to_the_cluster_of_its_latest_registration() {
+    void whole_group_moves_with_its_master() {
         tables.register(master());
         tables.register(slave());
 
@@ -57,9 +58,9 @@ class ClusterMoveTest {
 
         assertThat(tables.routes.clusterInfo())
                 .isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, MASTER_ADDR, 1, SLAVE_ADDR)));
-        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, SLAVE_ADDR).broker())
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
                 .isEmpty();
-        assertThat(tables.routes.heartbeat(OTHER_CLUSTER, BROKER, SLAVE_ADDR).dataVersion())
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, SLAVE_ADDR).dataVersion())
                 .contains(VERSION);
         assertThat(result.first()).isFalse();
         assertThat(result.conflicts())
@@ -117,15 +118,15 @@ class ClusterMoveTest {
     }
 
     @Test
-    void unregister_with_the_previous_cluster_has_no_effect() {
+    void only_a_slave_can_unregister_with_the_previous_cluster() {
         tables.register(master());
         tables.register(slave());
         tables.register(master().cluster(OTHER_CLUSTER));
 
-        BrokerRemovalResult removal = tables.routes.unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION);
+        tables.routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, CONNECTION);
+        tables.routes.unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION);
 
-        assertThat(removal.brokers()).isEmpty();
-        assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
+        assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
     }
 
     @Test
@@ -149,6 +150,135 @@ class ClusterMoveTest {
         tables.routes.scanNotActiveBroker(1).removal();
 
         assertThat(tables.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR));
+    }
+
+    // ---- slaves that state another cluster
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, -1})
+    void later_member_joins_the_cluster_of_the_master_and_learns_its_address(long id) {
+        tables.register(master());
+
+        Registered result = tables.register(slave().id(id).cluster(OTHER_CLUSTER));
+
+        assertThat(tables.routes.clusterInfo()).isEqualTo(oneGroup(CLUSTER, addrs(0, MASTER_ADDR, id, SLAVE_ADDR)));
+        assertThat(result.master().map(MasterAddress::brokerAddr)).contains(MASTER_ADDR);
+        assertThat(tables.register(slave().id(id).cluster(OTHER_CLUSTER))
+                        .change()
+                        .isEmpty())
+                .isTrue();
+    }
+
+    @Test
+    void heartbeats_keep_master_and_slave_alive() {
+        tables.register(master().timeoutMillis(10_000));
+        tables.register(slave().timeoutMillis(10_000).cluster(OTHER_CLUSTER));
+
+        for (int second = 0; second < 30; second++) {
+            tables.ticker.advance(1_000);
+            tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR);
+            tables.routes.heartbeat(OTHER_CLUSTER, BROKER, SLAVE_ADDR);
+            tables.routes.scanNotActiveBroker(1);
+        }
+
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+    }
+
+    @Test
+    void restored_master_decides_even_if_the_slave_registers_first() {
+        tables.register(master());
+        tables.register(slave().cluster(OTHER_CLUSTER));
+        tables.restart();
+
+        tables.register(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+    }
+
+    @Test
+    void heartbeat_counts_for_a_master_that_is_restored_in_another_cluster() {
+        tables.register(master().cluster(OTHER_CLUSTER));
+        tables.restart();
+
+        assertThat(tables.routes.heartbeat(CLUSTER, BROKER, MASTER_ADDR).broker())
+                .isPresent();
+    }
+
+    @Test
+    void slave_decides_only_while_the_master_is_down() {
+        tables.register(master());
+        tables.register(slave().cluster(OTHER_CLUSTER));
+        tables.routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, CONNECTION);
+
+        tables.register(slave().cluster(OTHER_CLUSTER));
+        assertThat(tables.routes.clusterInfo()).isEqualTo(oneGroup(OTHER_CLUSTER, addrs(1, SLAVE_ADDR)));
+
+        tables.register(master());
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+    }
+
+    @Test
+    void elected_slave_moves_the_group_and_keeps_its_topics() {
+        tables.register(master());
+        tables.register(slave().cluster(OTHER_CLUSTER));
+
+        tables.register(slave().id(0).cluster(OTHER_CLUSTER));
+        tables.register(master().id(1));
+
+        assertThat(tables.routes.clusterInfo())
+                .isEqualTo(oneGroup(OTHER_CLUSTER, addrs(0, SLAVE_ADDR, 1, MASTER_ADDR)));
+        assertThat(tables.perm("orders")).contains(6);
+    }
+
+    @Test
+    void cluster_that_only_a_slave_states_does_not_count_towards_the_limit() {
+        TestTables limited = new TestTables(new RouteTableLimits(100, 100, 100, 100, 100, 1, Long.MAX_VALUE));
+        limited.register(master());
+        limited.register(otherMaster());
+
+        limited.register(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(limited.members(BROKER)).isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
+    }
+
+    // ---- peers
+
+    @Test
+    void borrowed_master_moves_a_slave_that_has_registered_here() {
+        tables.register(slave().cluster(OTHER_CLUSTER));
+
+        borrow(master());
+        tables.register(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+    }
+
+    @Test
+    void borrowed_slave_joins_the_cluster_of_the_master() {
+        tables.register(master());
+
+        borrow(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+    }
+
+    @Test
+    void peer_moves_a_known_master_only_if_it_has_the_topic_of_the_new_cluster() {
+        tables.register(master());
+        tables.register(slave().cluster(OTHER_CLUSTER));
+        tables.restart();
+
+        borrow(master().cluster(OTHER_CLUSTER).topics(topic("orders"), topic(CLUSTER)));
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
+
+        borrow(master().cluster(OTHER_CLUSTER).topics(topic("orders"), topic(OTHER_CLUSTER)));
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(OTHER_CLUSTER));
+    }
+
+    private void borrow(RegistrationBuilder broker) {
+        TestTables peer = new TestTables();
+        peer.register(broker);
+        tables.routes.borrow("ns2", peer.routes.offers(), peer.routes.snapshot(), false);
     }
 
     // ---- addresses in use in the new cluster
@@ -227,6 +357,10 @@ class ClusterMoveTest {
                 tables.register(master().acting().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
 
         assertThat(result.minBrokerIdChanges()).isEmpty();
+    }
+
+    private static ClusterInfo bothIn(String cluster) {
+        return oneGroup(cluster, addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
     }
 
     private static ClusterInfo oneGroup(String cluster, SortedMap<Long, String> members) {

@@ -220,7 +220,7 @@ class RegistrationRenewalTest {
         changes.put("member with another zone", () -> register(slave().zone("z1")));
         changes.put("member removed", () -> routes.unregisterBroker(CLUSTER, BROKER, SLAVE_ADDR, CONNECTION));
         changes.put("connection of a member closed", () -> routes.connectionClosed(Set.of(OTHER_CONNECTION)));
-        changes.put("member of the group moved", () -> register(slave().cluster(OTHER_CLUSTER)));
+        changes.put("group moved", () -> register(master().cluster(OTHER_CLUSTER)));
         changes.put("own connection closed", () -> routes.connectionClosed(Set.of(CONNECTION)));
         changes.put("unregistered", () -> routes.unregisterBroker(CLUSTER, BROKER, MASTER_ADDR, CONNECTION));
         changes.put("id taken over", () -> register(master().addr(THIRD_ADDR)));

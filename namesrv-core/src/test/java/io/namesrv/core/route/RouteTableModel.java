@@ -195,8 +195,15 @@ final class RouteTableModel {
         }
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
 
+        long rank = r.broker().hasRole() ? r.broker().brokerId() : Long.MAX_VALUE;
+        String cluster = members.stream()
+                .filter(p -> p.name().equals(r.broker().brokerName()) && p.rank() < rank)
+                .filter(p -> !p.addr().equals(r.broker().brokerAddr()))
+                .map(p -> p.cluster)
+                .findFirst()
+                .orElse(r.broker().clusterName());
         List<Member> atAddress = members.stream()
-                .filter(p -> hasAddress(p, r.broker().clusterName(), r.broker().brokerAddr()))
+                .filter(p -> hasAddress(p, cluster, r.broker().brokerAddr()))
                 .toList();
         if (atAddress.stream().noneMatch(p -> p.name().equals(r.broker().brokerName()))) {
             members.removeIf(p -> atAddress.contains(p)
@@ -212,9 +219,8 @@ final class RouteTableModel {
                         && p.addr().equals(r.broker().brokerAddr()))
                 .findFirst();
         for (Member member : List.copyOf(members)) {
-            if (member.name().equals(r.broker().brokerName())
-                    && !member.cluster.equals(r.broker().clusterName())) {
-                member.cluster = r.broker().clusterName();
+            if (member.name().equals(r.broker().brokerName()) && !member.cluster.equals(cluster)) {
+                member.cluster = cluster;
                 member.parts.clear();
             }
         }
@@ -223,6 +229,7 @@ final class RouteTableModel {
                 ? r.filterServers().addresses()
                 : previous.map(p -> p.filterServers).orElse(List.of());
         Member registered = new Member(r, connection, now, filterServers);
+        registered.cluster = cluster;
         members.add(registered);
 
         String name = registered.name();
@@ -310,9 +317,7 @@ final class RouteTableModel {
     }
 
     Removal unregister(String cluster, String name, String addr) {
-        return remove(members.stream()
-                .filter(p -> hasAddress(p, cluster, addr) && p.name().equals(name))
-                .toList());
+        return remove(sender(cluster, name, addr).stream().toList());
     }
 
     /** Simulates a restart with a snapshot: members are provisional for two minutes. */
@@ -435,7 +440,8 @@ final class RouteTableModel {
 
     private Optional<Member> sender(String cluster, String name, String addr) {
         return members.stream()
-                .filter(p -> hasAddress(p, cluster, addr) && p.name().equals(name))
+                .filter(p -> p.name().equals(name) && p.addr().equals(addr))
+                .filter(p -> p.cluster.equals(cluster) || p.id() != 0 || p.restored)
                 .findFirst();
     }
 
