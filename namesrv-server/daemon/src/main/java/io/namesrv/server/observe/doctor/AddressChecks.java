@@ -82,14 +82,17 @@ final class AddressChecks {
             if (host.isEmpty() || isWildcard(host.get())) {
                 Phrase cause = Phrase.of(
                         "{} has registered {}, which is not the address of a host.", name, broker.brokerAddr());
-                findings.add(new Finding(name, cause, List.of(), host.isEmpty() ? List.of() : commands));
+                findings.add(
+                        host.isEmpty()
+                                ? new Finding(name, cause).advising(Advice.CORRECT_ADDRESS, List.of())
+                                : withCommands(new Finding(name, cause), commands));
             } else if (source.isPresent()) {
                 Phrase cause = Phrase.of(
                         "{} runs on {}, but has registered the loopback address {}.",
                         name,
                         NetUtil.toAddressString(source.get()),
                         broker.brokerAddr());
-                findings.add(new Finding(name, cause, List.of(), commands));
+                findings.add(withCommands(new Finding(name, cause), commands));
             } else if (!remoteSources.isEmpty() && broker.hasRegisteredHere()) {
                 findings.add(new Finding(
                         name,
@@ -102,10 +105,20 @@ final class AddressChecks {
         return findings;
     }
 
-    /** Returns whether views replace the address for all clients on other machines. */
+    private static Finding withCommands(Finding finding, List<String> commands) {
+        return commands.isEmpty() ? finding : finding.advising(Advice.SET_BROKER_IP_BY_COMMAND, commands);
+    }
+
+    /**
+     * Returns whether views replace or omit the address for all clients on other machines. An omission does not count
+     * if the host is invalid, because that host can be its cause.
+     */
     private boolean isHidden(BrokerLiveInfo broker, Set<AddressView> clientViews) {
+        boolean hasValidHost = hostOf(broker.brokerAddr()).isPresent();
         List<AddressView> hiding = views.all().stream()
-                .filter(view -> !view.addressOf(broker).equals(Optional.of(broker.brokerAddr())))
+                .filter(view -> view.addressOf(broker)
+                        .map(address -> !address.equals(broker.brokerAddr()))
+                        .orElse(hasValidHost))
                 .toList();
         return !hiding.isEmpty() && hiding.containsAll(clientViews);
     }

@@ -133,7 +133,10 @@ final class BrokerChecks {
         });
     }
 
-    /** Finds running brokers that register the same name and ID or the same address, and names that look the same. */
+    /**
+     * Finds running brokers that register the same name and ID or the same address, slaves that state another cluster
+     * than their group has, and names that look the same.
+     */
     static void contested(Inspection inspection, Findings findings) {
         Map<String, Set<String>> rivals = new HashMap<>();
         inspection
@@ -145,6 +148,11 @@ final class BrokerChecks {
         for (BrokerLiveInfo broker : inspection.sources().routes().brokers()) {
             if (!broker.isProvisional()) {
                 add(rivals, broker.brokerAddr()).add(nameOf(broker));
+                inspection
+                        .sources()
+                        .anomalies()
+                        .ignoredCluster(broker)
+                        .ifPresent(cluster -> findings.add(describeOtherCluster(broker, cluster)));
             }
         }
         rivals.forEach((subject, names) -> {
@@ -157,6 +165,15 @@ final class BrokerChecks {
         Map<String, BrokerData> groups = inspection.states().groups();
         reportLookalikes(groups.values().stream().map(BrokerData::cluster), findings);
         reportLookalikes(groups.keySet().stream(), findings);
+    }
+
+    private static Finding describeOtherCluster(BrokerLiveInfo slave, String statedCluster) {
+        Phrase cause = Phrase.of(
+                "{} states the cluster {}, but its group is in {}.",
+                nameOf(slave),
+                '"' + statedCluster + '"',
+                '"' + slave.clusterName() + '"');
+        return new Finding(nameOf(slave), cause).advising(Advice.CORRECT_CLUSTER, List.of());
     }
 
     private static void reportLookalikes(Stream<String> names, Findings findings) {

@@ -106,6 +106,9 @@ final class TopicVerdicts {
     }
 
     private boolean isRelated(CheckName check, Finding finding, Set<String> brokers) {
+        if (finding.advice().equals(Advice.CORRECT_CLUSTER.text())) {
+            return false; // no request for a topic depends on the cluster of a slave
+        }
         if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
             return brokers.contains(finding.object())
                     || !Collections.disjoint(finding.affected(), brokers)

@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Records rejections, skipped and stale topics, and repeated takeovers of registrations for the standing checks. Thread-safe. */
+/**
+ * Records rejections, skipped and stale topics, ignored clusters and repeated takeovers of registrations for the standing
+ * checks. Thread-safe.
+ */
 public final class RegistrationAnomalies {
     private static final int ENTRIES_MAX = 1000;
 
@@ -56,6 +59,7 @@ public final class RegistrationAnomalies {
     private final Map<Contest, Takeovers> takeovers = new LinkedHashMap<>();
     private final Map<List<String>, Rejection> rejections = new LinkedHashMap<>();
     private final Map<List<String>, Denial> deniedHeartbeats = new LinkedHashMap<>();
+    private final Map<List<String>, String> ignoredClusters = new LinkedHashMap<>();
     private final Map<String, StaleTopics> stale = new LinkedHashMap<>();
 
     public RegistrationAnomalies(RouteInfoManager routes, MonotonicClock clock) {
@@ -74,6 +78,28 @@ public final class RegistrationAnomalies {
                         Stream.of(conflict.before(), conflict.after()).sorted().toList()));
             }
         }
+    }
+
+    /** Records whether a registered broker states another cluster than its group has, and if so returns the group's cluster. */
+    Optional<String> recordCluster(BrokerIdentity broker) {
+        Optional<String> ofGroup = routes.membersOfGroup(broker.brokerName()).stream()
+                .findFirst()
+                .map(BrokerLiveInfo::clusterName)
+                .filter(cluster -> !cluster.equals(broker.clusterName()));
+        synchronized (this) {
+            if (ofGroup.isPresent()) {
+                putLatest(ignoredClusters, keyOf(broker), broker.clusterName());
+            } else {
+                ignoredClusters.remove(keyOf(broker));
+            }
+        }
+        return ofGroup;
+    }
+
+    /** Returns the cluster in a broker's last registration, unless the broker's group is in that cluster. */
+    public synchronized Optional<String> ignoredCluster(BrokerLiveInfo broker) {
+        return Optional.ofNullable(ignoredClusters.get(keyOf(BrokerIdentity.of(broker))))
+                .filter(cluster -> !cluster.equals(broker.clusterName()));
     }
 
     /**

@@ -40,6 +40,10 @@ public final class RegistrationResponder {
     private static final Logger traffic = LoggerFactory.getLogger("io.namesrv.traffic");
 
     private final LogRateLimiter warnings = new LogRateLimiter(20, Duration.ofSeconds(10));
+
+    /** A slave repeats its cluster every 30 seconds, which must not use up the limit for other warnings. */
+    private final LogRateLimiter clusterWarnings = new LogRateLimiter(5, Duration.ofMinutes(10));
+
     private final KVConfigManager kvConfig;
     private final DynamicConfig config;
     private final EventLog eventLog;
@@ -68,6 +72,16 @@ public final class RegistrationResponder {
     void logAccepted(Registered registered, BrokerIdentity broker, TopicSummary topics, Connection connection) {
         logTraffic(broker, topics, registered, connection);
         anomalies.record(registered, broker);
+        anomalies
+                .recordCluster(broker)
+                .ifPresent(ofGroup -> clusterWarnings.warn(
+                        log,
+                        "slave states another cluster than its group stated=\"{}\" used=\"{}\" broker={} id={} from={}",
+                        UntrustedText.sanitizeForLog(broker.clusterName()),
+                        UntrustedText.sanitizeForLog(ofGroup),
+                        UntrustedText.sanitizeForLog(broker.brokerName()),
+                        broker.brokerId(),
+                        connection));
         // The topic that is named after the cluster has no name if the cluster has none.
         if (topics.skipped() > (broker.clusterName().isBlank() ? 1 : 0)) {
             warn(

@@ -60,13 +60,16 @@ record AddressMapping(
                 : Optional.ofNullable(byAddress.get(HostPort.canonical(registered)));
     }
 
-    /** Returns a description of the conflict for each broker that gets an invalid address or shares its address. */
+    /**
+     * Returns a description of the conflict for each broker that gets an invalid address or shares its address. An
+     * invalid address is no conflict if the registered one is already invalid.
+     */
     Map<Broker, String> findConflicts(List<Broker> brokers) {
         Map<Broker, String> conflicts = new LinkedHashMap<>();
         Map<String, Broker> owners = new HashMap<>();
         for (Broker broker : brokers) {
             Optional<Target> target = find(broker);
-            if (target.isEmpty() && pattern.isPresent()) {
+            if (target.isEmpty() && pattern.isPresent() && BrokerAddresses.isValid(broker.canonicalAddress())) {
                 conflicts.put(
                         broker,
                         "line " + pattern.get().line() + ": " + broker + " gets the invalid address "

@@ -34,8 +34,8 @@ export const CHINESE_DIAGNOSES = {
     'NameServer 仍在响应，但可能拒绝请求或返回过期的路由。',
   'Find the cause in namesrv.log and with mqnamesrv events.': '通过 namesrv.log 和 mqnamesrv events 查找原因。',
   'Clients get this address in their routes, and fail to connect to it.': '客户端会从路由中得到该地址，但无法连接。',
-  'Clients reach another broker than they expect, and consumers miss messages.':
-    '客户端会连接到非预期的 Broker，消费者会漏掉消息。',
+  'Clients can reach another broker than they expect and miss messages, or a group can leave its cluster.':
+    '客户端可能连接到非预期的 Broker 并漏掉消息，或者 Broker 组可能离开其所在的集群。',
   'If the broker fails, silentBrokerWriteStop does not move its producers to other groups.':
     '该 Broker 故障时，silentBrokerWriteStop 无法让其生产者改用其他 Broker 组。',
   'Allow connections from the name server to this address.': '允许 NameServer 连接该地址。',
@@ -95,6 +95,10 @@ export const CHINESE_DIAGNOSES = {
   'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Correct the name in the client. Do not create a topic with this name.': '更正客户端中的名称。不要创建同名主题。',
+  'Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down.':
+    '为组内所有成员配置相同的 brokerClusterName，值的后面不要有空格或注释，并重启修改过的 Broker。在此之前，Master 停机期间该组可能转到 Slave 声明的集群。',
+  'Correct brokerIP1 in the file of the broker, and restart the broker. A blank or remark after the value becomes part of the address.':
+    '更正 Broker 配置文件中的 brokerIP1，并重启 Broker。值后面的空格或注释会成为地址的一部分。',
   'Remove the blank from brokerClusterName or brokerName, and restart the broker.':
     '删除 brokerClusterName 或 brokerName 中的空格，并重启 Broker。',
   'Raise the limit of open files (LimitNOFILE or ulimit -n), and restart.':
@@ -119,6 +123,8 @@ export const CHINESE_DIAGNOSES = {
     '等消费者处理完堆积的消息后再更正配置。这会改变消息 Key 对应的队列。',
   'Check that namesrvAddr of the broker lists all name servers, and that the broker can reach them. A new namesrvAddr needs a restart of brokers before 4.9.4. Do not set it for brokers that poll a list of name servers.':
     '确认 Broker 的 namesrvAddr 列出了所有 NameServer，且 Broker 能够连接它们。4.9.4 之前的 Broker 修改 namesrvAddr 后需要重启。轮询 NameServer 列表的 Broker 不要设置该项。',
+  'Set brokerIP1 of the broker to an address that its clients can reach, and restart the broker.':
+    '将 Broker 的 brokerIP1 设为客户端能够访问的地址，并重启 Broker。',
   'Set brokerIP1 of the broker to an address that its clients can reach, and restart the broker. Run the command on the machine of the broker, but not if clients reach the broker through a published port of a container.':
     '将 Broker 的 brokerIP1 设为客户端能够访问的地址，并重启 Broker。请在 Broker 所在的机器上执行该命令。如果客户端通过容器映射的端口访问 Broker，则不要执行。',
   'Give each broker its own brokerName and brokerId, and its own brokerIP1 and listenPort. A slave needs brokerRole=SLAVE, because any other role sets its ID to 0.':
@@ -251,6 +257,7 @@ export const CHINESE_DIAGNOSES = {
   'The capacity is nearly reached: {} of {} connections are open (limit: {}).':
     '即将达到容量上限：已有 {0} 个连接，最多允许 {1} 个（受限于 {2}）。',
   'The order configuration of {} names {}, which is not registered.': '{0} 的顺序消息配置引用了未注册的 {1}。',
+  '{} states the cluster {}, but its group is in {}.': '{0} 声明的集群是 {1}，但其所在的组属于 {2}。',
   'Brokers register the names {}, which differ only by blanks.': 'Broker 注册的名称 {0} 只有空格不同。',
   '{} is read-only (brokerPermission).': '{0} 为只读（brokerPermission）。',
   '{} does not exist yet: no consumer of this group has connected to a broker. This is harmless.':

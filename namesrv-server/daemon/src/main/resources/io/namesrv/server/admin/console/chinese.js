@@ -332,7 +332,7 @@ export const CHINESE = {
   'Files that cannot be reloaded': '无法重新加载的文件',
   'Failed health checks': '未通过的健康检查',
   'Broker addresses that clients cannot use': '客户端无法使用的 Broker 地址',
-  'Brokers that share a name or an address': '名称或地址冲突的 Broker',
+  'Brokers with conflicting names or addresses': '名称或地址冲突的 Broker',
   'More write queues than read queues': '写队列多于读队列',
   'Brokers without a role': '没有角色的 Broker',
   'Drained groups': '已摘流的 Broker 组',

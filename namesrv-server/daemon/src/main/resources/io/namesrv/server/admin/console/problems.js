@@ -54,7 +54,7 @@ const CHECKS = {
   reload_failed: [t`Files that cannot be reloaded`, 'health'],
   server_degraded: [t`Failed health checks`, 'health'],
   broker_address_unusable: [t`Broker addresses that clients cannot use`, 'brokers'],
-  broker_identity_contested: [t`Brokers that share a name or an address`, 'brokers'],
+  broker_identity_contested: [t`Brokers with conflicting names or addresses`, 'brokers'],
   write_queues_exceed_read: [t`More write queues than read queues`, 'topics'],
   member_without_role: [t`Brokers without a role`, 'brokers'],
   group_drained: [t`Drained groups`, 'brokers'],

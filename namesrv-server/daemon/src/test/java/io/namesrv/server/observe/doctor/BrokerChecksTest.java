@@ -13,6 +13,8 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
@@ -70,6 +72,29 @@ class BrokerChecksTest {
                         .map(finding -> finding.cause() + " " + finding.commands())
                         .collect(Collectors.joining()))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost:10911, 203.0.113.1, SET_BROKER_IP_BY_COMMAND",
+        "0.0.0.0:10911, 203.0.113.1, SET_BROKER_IP_BY_COMMAND",
+        "localhost:10911, 127.0.0.1,",
+        "0.0.0.0:10911, 127.0.0.1,",
+        "localhost :10911, 203.0.113.1, CORRECT_ADDRESS"
+    })
+    void advice_for_an_address_mentions_a_command_only_if_there_is_one(String address, String source, Advice expected) {
+        ConnectionStatsCache connections = new ConnectionStatsCache(
+                () -> List.of(connection(1, source), connection(2, "203.0.113.2")), System::nanoTime);
+        String usual = CheckDescription.of(CheckName.BROKER_ADDRESS_UNUSABLE).advice();
+
+        Finding finding = new AddressChecks(connections, new AddressViews())
+                .find(List.of(broker(address, 120_000)), MQADMIN)
+                .get(0)
+                .orAdvising(usual);
+
+        assertThat(finding.advice()).isEqualTo(expected == null ? usual : expected.text());
+        assertThat(finding.advice().contains("command"))
+                .isEqualTo(!finding.commands().isEmpty());
     }
 
     @ParameterizedTest

@@ -12,11 +12,14 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.LogLines;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.client.ResponseBodyParser;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.protocol.NameEscapes;
+import io.namesrv.server.request.registration.RegistrationProcessor;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Reply;
@@ -27,6 +30,8 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,6 +135,82 @@ final class SloppyBrokersDaemonTest {
 
         daemon.restart();
         assertThat(route()).isEqualTo(route);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"DefaultCluster", "c1 ", "", "c1 # remark"})
+    void slave_that_states_another_cluster_stays_in_its_group_and_is_reported_until_it_is_corrected(String cluster)
+            throws Exception {
+        TestBroker master = named("c1", "b1");
+        TestBroker slave = master.id(1).addr(TestBroker.SLAVE_ADDR).cluster(cluster);
+        daemon.register(master, slave);
+
+        assertThat(daemon.routes().clusterInfo().clusterAddrTable()).containsOnlyKeys("c1");
+        assertThat(daemon.request(slave.register()).fields()).containsEntry("masterAddr", master.addr());
+        assertThat(daemon.request(slave.queryDataVersion()).fields()).containsEntry("changed", "false");
+        awaitProblem("broker_identity_contested");
+        assertThat(run("doctor").out())
+                .contains(
+                        "b1/1 states the cluster \"" + cluster + "\", but its group is in \"c1\".",
+                        Advice.CORRECT_CLUSTER.text());
+        assertThat(run("explain", "orders").out())
+                .startsWith("Producers can send to orders, and consumers can read it.");
+
+        daemon.register(slave.cluster("c1"));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> problems("broker_identity_contested").isEmpty());
+    }
+
+    @Test
+    void rename_that_starts_at_the_slave_is_no_problem_once_the_master_follows() throws Exception {
+        TestBroker master = named("c1", "b1");
+        daemon.register(master, master.id(1).addr(TestBroker.SLAVE_ADDR).cluster("c2"));
+        awaitProblem("broker_identity_contested");
+
+        daemon.register(master.cluster("c2"));
+
+        assertThat(daemon.routes().clusterInfo().clusterAddrTable()).containsOnlyKeys("c2");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> problems("broker_identity_contested").isEmpty());
+    }
+
+    @Test
+    void cluster_of_a_slave_is_logged_at_a_limited_rate() throws Exception {
+        TestBroker master = named("c1", "logged");
+        daemon.register(master);
+        try (LogLines log = new LogLines(RegistrationProcessor.class)) {
+            for (int i = 0; i < 20; i++) {
+                daemon.register(master.id(1).addr(TestBroker.SLAVE_ADDR).cluster("c1 "));
+            }
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("broker=logged"))
+                    .hasSize(5)
+                    .allMatch(
+                            line -> line.startsWith(
+                                    "WARN slave states another cluster than its group stated=\"c1 \" used=\"c1\" broker=logged id=1 from="));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keep", "omit"})
+    void address_with_a_blank_is_a_fault_of_the_broker_and_not_of_a_view(String unmapped) throws Exception {
+        Path views = Files.writeString(daemon.home().resolve("views.yml"), """
+                views:
+                  - name: office
+                    networks: [192.168.0.0/16]
+                    pattern: "{host}:{port+20000}"
+                    unmapped: %s
+                """.formatted(unmapped));
+        daemon.with("addressViewsFile", views).restart();
+        TestBroker master = named("c1", "b1");
+        daemon.register(master, master.id(1).addr("localhost :10921"));
+
+        awaitProblem("broker_address_unusable");
+
+        assertThat(run("doctor").out()).contains(Advice.CORRECT_ADDRESS.text()).doesNotContain("views.yml");
+        Result status = run("status");
+        assertThat(status.exitCode()).as(status.out()).isZero();
     }
 
     @ParameterizedTest

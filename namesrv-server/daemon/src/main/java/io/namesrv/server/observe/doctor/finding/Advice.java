@@ -48,6 +48,12 @@ public enum Advice {
     CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
+    CORRECT_CLUSTER(
+            "Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down."),
+    CORRECT_ADDRESS(
+            "Correct brokerIP1 in the file of the broker, and restart the broker. A blank or remark after the value becomes part of the address."),
+    SET_BROKER_IP_BY_COMMAND(
+            "Set brokerIP1 of the broker to an address that its clients can reach, and restart the broker. Run the command on the machine of the broker, but not if clients reach the broker through a published port of a container."),
     SET_BROKER_IP("Set brokerIP1 of the broker to an address that the client can reach, and restart the broker."),
     CORRECT_VIEW_RULE("Give the broker an address in addressViewsFile that the clients of this view can reach."),
     ALLOW_ADDRESS(

@@ -93,10 +93,10 @@ public record CheckDescription(Severity severity, String meaning, String advice)
             case BROKER_ADDRESS_UNUSABLE ->
                 Severity.RISK.describe(
                         "Clients get this address in their routes, and fail to connect to it.",
-                        "Set brokerIP1 of the broker to an address that its clients can reach, and restart the broker. Run the command on the machine of the broker, but not if clients reach the broker through a published port of a container.");
+                        "Set brokerIP1 of the broker to an address that its clients can reach, and restart the broker.");
             case BROKER_IDENTITY_CONTESTED ->
                 Severity.RISK.describe(
-                        "Clients reach another broker than they expect, and consumers miss messages.",
+                        "Clients can reach another broker than they expect and miss messages, or a group can leave its cluster.",
                         "Give each broker its own brokerName and brokerId, and its own brokerIP1 and listenPort. A slave needs brokerRole=SLAVE, because any other role sets its ID to 0.");
             case BROKER_NOT_PROBED ->
                 Severity.RISK.describe(
