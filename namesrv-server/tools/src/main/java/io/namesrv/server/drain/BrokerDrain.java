@@ -135,7 +135,8 @@ public final class BrokerDrain implements AutoCloseable {
     }
 
     /**
-     * Returns the sorted groups that typed names and zones select.
+     * Returns the sorted groups that typed names and zones select. For an undo, they are followed by the typed addresses
+     * that a sticky drain has stored as names while their master was down.
      *
      * @param unlisted further names that stay as they are typed
      * @throws IllegalArgumentException if a zone has no master, or if one of several groups to drain is unknown
@@ -163,7 +164,9 @@ public final class BrokerDrain implements AutoCloseable {
                         + (unknown.size() == 1 ? selector.hint(unknown.get(0)) : "") + ", nothing was changed");
             }
         }
-        return List.copyOf(groups);
+        return Stream.concat(groups.stream(), names.stream().filter(name -> undo && unlisted.contains(name)))
+                .distinct()
+                .toList();
     }
 
     /**

@@ -82,7 +82,7 @@ final class GroupSelector {
      * @param unlisted as for {@link #split}
      */
     String groupOf(String typed, Set<String> unlisted, boolean undo) {
-        if (isListed(typed) || unlisted.contains(typed)) {
+        if (isListed(typed)) {
             return typed;
         }
         String text = UserText.strip(typed);
@@ -91,6 +91,9 @@ final class GroupSelector {
                         || text.equals(group.brokerAddrs().get(MasterAddress.ID)))
                 .map(BrokerData::brokerName)
                 .findFirst();
+        if (known.isEmpty() && unlisted.contains(typed)) {
+            return typed;
+        }
         Matcher pasted = PASTED_CHARACTER.matcher(text);
         if (known.isEmpty() && !undo && pasted.find()) {
             throw new IllegalArgumentException("no name server lists a broker " + UntrustedText.sanitizeForLog(text)

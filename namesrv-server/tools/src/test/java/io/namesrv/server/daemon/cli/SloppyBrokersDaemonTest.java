@@ -213,6 +213,28 @@ final class SloppyBrokersDaemonTest {
         assertThat(status.exitCode()).as(status.out()).isZero();
     }
 
+    /** While the master is down, a sticky drain stores the typed text as the name of a group. */
+    @ParameterizedTest
+    @ValueSource(strings = {TestBroker.ADDR, "b1/0"})
+    void undo_by_master_ends_the_drain_of_its_group_and_that_of_the_stored_text(String typed) throws Exception {
+        daemon.with("permWipeSticky", true).restart();
+        String[] drain = {"drain", typed, "--yes", "-n", daemon.address()};
+        run(drain);
+        daemon.register(named("c1", "b1"));
+        run(drain);
+        assertThat(route().queueDatas().get(0).perm()).isEqualTo(4);
+        assertThat(run("drain", "b2", "--undo", "-n", daemon.address()).err()).contains("still drained: ", typed);
+
+        Result undone = run("drain", typed, "--undo", "--json", "-n", daemon.address());
+
+        assertThat(undone.exitCode()).isZero();
+        assertThat(JSON.parseObject(undone.out()).getString("broker")).isEqualTo("b1");
+        assertThat(route().queueDatas().get(0).perm()).isEqualTo(6);
+        assertThat(undone.err()
+                        + run("drain", "b1", "--undo", "-n", daemon.address()).err())
+                .doesNotContain("still drained");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {246, -1, Integer.MAX_VALUE, Integer.MIN_VALUE})
     void empty_cluster_empty_host_and_any_permission_survive_a_restart(int perm) throws Exception {
