@@ -31,7 +31,7 @@ public final class NameEscapes {
         return escaped.toString();
     }
 
-    /** Replaces the escapes that commands print. Any other text stays unchanged, for example a path of Windows. */
+    /** Replaces the escapes that commands print. Any other text stays unchanged. */
     public static String unescape(String argument) {
         return ESCAPE.matcher(argument).replaceAll(escape -> {
             char c = (char) HexFormat.fromHexDigits(escape.group(1));

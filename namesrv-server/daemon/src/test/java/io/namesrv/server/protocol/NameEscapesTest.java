@@ -39,7 +39,7 @@ class NameEscapesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"C:\\users\\u1234\\namesrv.properties", "secret\\u0041", "\\u00"})
+    @ValueSource(strings = {"a\\u1234", "a\\u0041", "\\u00"})
     void arguments_without_a_printed_escape_stay_unchanged(String argument) {
         assertThat(NameEscapes.unescape(argument)).isEqualTo(argument);
     }

@@ -90,8 +90,7 @@ public final class NamesrvCli {
         }
         // Creating only the command that runs keeps the start fast.
         CommandLine commands = commandLine(cliContext, command.map(List::of).orElse(List.of(SubCommand.values())));
-        String[] unescaped = Stream.of(args).map(NameEscapes::unescape).toArray(String[]::new);
-        int exitCode = configure(commands, cliContext.terminal()).execute(unescaped);
+        int exitCode = configure(commands, cliContext.terminal()).execute(args);
         boolean written = cliContext.terminal().flush();
         return exitCode == ExitCode.SUCCESS && !written ? ExitCode.FAILURE : exitCode;
     }
@@ -161,6 +160,7 @@ public final class NamesrvCli {
         return commands.setOut(out)
                 .setResourceBundle(ResourceBundle.getBundle("io.namesrv.server.cli.help", Locale.ROOT))
                 .setExpandAtFiles(false) // a name or a token can start with @
+                .registerConverter(String.class, NameEscapes::unescape) // not for a Path, or a VerbatimArgument
                 .setColorScheme(Help.defaultColorScheme(terminal.hasColours() ? Ansi.ON : Ansi.OFF))
                 .setParameterExceptionHandler((e, args) -> {
                     terminal.error(describe(e));

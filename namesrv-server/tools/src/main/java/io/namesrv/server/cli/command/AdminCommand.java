@@ -22,6 +22,7 @@ abstract class AdminCommand extends ConfiguredCommand {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
+            converter = VerbatimArgument.class,
             description = "adminToken of the name server; the environment variable NAMESRV_ADMIN_TOKEN is safer")
     private Optional<String> token = Optional.empty();
 

@@ -74,6 +74,7 @@ public final class BenchCommand extends CliCommand implements Callable<Integer> 
     @Option(
             names = "--start",
             paramLabel = "COMMAND",
+            converter = VerbatimArgument.class,
             description = "shell command that starts a server; once for each HOST:PORT, in the same order. Each"
                     + " workload, and each round of a cold or heap workload, then gets a new process")
     private List<String> startCommands = List.of();

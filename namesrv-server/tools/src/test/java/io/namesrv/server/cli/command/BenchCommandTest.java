@@ -2,6 +2,8 @@ package io.namesrv.server.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.TestDaemon;
@@ -72,6 +74,18 @@ final class BenchCommandTest {
                         "invalid address: 127.0.0.1:x (expected: HOST:PORT or [IPV6]:PORT, with a port of 1..65535)")
                 .forEach((options, message) ->
                         assertThat(bench(daemon.port(), options)).isEqualTo(new Result(1, "", message + "\n")));
+    }
+
+    @Test
+    @NeedsPosix
+    void start_command_that_resembles_an_escape_stays_unchanged() throws Exception {
+        Path file = daemon.home().resolve("started");
+        String command = "printf %s '\\u00E9' > '" + file + "'";
+
+        new CliInvocation(daemon.home())
+                .run("bench", "127.0.0.1:" + FreePorts.forServer(), "-w", "cold-start", "--start", command);
+
+        assertThat(file).hasContent("\\u00E9");
     }
 
     @Test

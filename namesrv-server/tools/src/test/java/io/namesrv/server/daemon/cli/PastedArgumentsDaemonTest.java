@@ -7,6 +7,8 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,5 +65,27 @@ class PastedArgumentsDaemonTest {
         assertThat(run("topics \u2013token=secret").err())
                 .contains("typographic dash")
                 .doesNotContain("secret");
+    }
+
+    /** Outside of Windows, the backslashes are part of the file's name. */
+    @Test
+    void path_that_resembles_an_escape_stays_unchanged() throws Exception {
+        Path file = daemon.home().resolve("Users\\u0012345\\namesrv.properties");
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "listenPort=99999\nadminPort=0\n");
+
+        CliInvocation.Result result = new CliInvocation(daemon.home()).run("check-config", "-c", file.toString());
+
+        assertThat(result.out()).startsWith("error: listenPort: 99999 ");
+    }
+
+    @Test
+    void token_that_resembles_an_escape_stays_unchanged() throws Exception {
+        daemon.with("adminToken", "a\\u00E9b").restart();
+
+        CliInvocation.Result result =
+                new CliInvocation(daemon.home()).run("status", "--admin", "127.0.0.1:" + port, "--token", "a\\u00E9b");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
     }
 }
