@@ -85,10 +85,10 @@ public final class MinBrokerIdNotifier {
         }
     }
 
-    /** A broker can register any text as its host. A lookup of such a text would only delay other notifications. */
+    /** A host can be empty, or include a blank or remark. Its lookup would only delay other notifications. */
     private static boolean hasHost(String address) {
         return HostPort.parse(address)
-                .filter(parsed -> HostPort.isHost(parsed.getHostString()))
+                .filter(parsed -> parsed.getHostString().chars().noneMatch(Character::isWhitespace))
                 .isPresent();
     }
 

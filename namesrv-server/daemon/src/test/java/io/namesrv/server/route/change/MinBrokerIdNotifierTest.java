@@ -26,13 +26,14 @@ class MinBrokerIdNotifierTest {
         when(routes.isCurrent(any())).thenReturn(true);
         when(config.get(ConfigKeys.NOTIFY_MIN_BROKER_ID_CHANGED)).thenReturn(true);
         when(sender.sendOneway(any(), any(), any())).thenReturn(new CompletableFuture<>());
-        List<String> recipients = List.of("localhost :1", ":1", "10.0.0.2 # slave:1", "broker_2:1", "fe80::1%eth0:1");
+        List<String> recipients =
+                List.of("localhost :1", ":1", "10.0.0.2 # slave:1", "broker_2:1", "fe80::1%eth0:1", "127.1:1");
 
         new MinBrokerIdNotifier(routes, sender, config)
                 .notifyMinBrokerIdChanged(List.of(
                         new MinBrokerIdChange("b1", 1, "10.0.0.1:1", Optional.empty(), Optional.empty(), recipients)));
 
-        for (String address : List.of("broker_2:1", "fe80::1%eth0:1")) {
+        for (String address : List.of("broker_2:1", "fe80::1%eth0:1", "127.1:1")) {
             var ignored = verify(sender).sendOneway(eq(address), any(), any());
         }
         verifyNoMoreInteractions(sender);
