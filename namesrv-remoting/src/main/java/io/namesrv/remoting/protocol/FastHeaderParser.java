@@ -10,11 +10,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fast header parser that records the positions of the fields and creates no objects. This parser supports the values
- * that regular clients send: integers, literals and plain ASCII strings. The fields may have any order. For anything
- * else (escape sequences, non-ASCII characters, fractions, nested values, a field over its limit) {@link #parse}
- * returns false, and a {@link HeaderCodec} must decode the header. This parser and the codec produce the same result
- * for supported headers; {@code FastHeaderParserTest} verifies this.
+ * A fast header parser that records the positions of the fields and creates no objects for regular clients. This parser
+ * supports the values that they send: integers, literals and plain ASCII strings. The fields may have any order. For
+ * anything else (escape sequences, non-ASCII characters, fractions, nested values, renamed members, a field over its
+ * limit) {@link #parse} returns false, and a {@link HeaderCodec} must decode the header. This parser and the codec
+ * produce the same result for supported headers; {@code FastHeaderParserTest} verifies this.
  *
  * <p>Each I/O thread has one instance and reuses it for all headers.
  */
@@ -304,10 +304,15 @@ public final class FastHeaderParser implements RequestHeader {
         } else if (name == VERSION) {
             version = number;
         } else {
-            return next;
+            return supported && isRenamed(start, stop) ? fail() : next;
         }
         supported &= isNumber;
         return next;
+    }
+
+    /** Each Java client sends {@code serializeTypeCurrentRPC}. No known member starts with its first letter. */
+    private boolean isRenamed(int start, int stop) {
+        return bytes[start] != 's' && JsonHeaderCodec.indexOfMember(text(start, stop)) >= 0;
     }
 
     private static long word(byte[] text) {

@@ -5,6 +5,7 @@ import io.namesrv.remoting.json.JsonReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * {"code":105,"extFields":{"topic":"T1"},"flag":0,"language":"JAVA","opaque":7,"serializeTypeCurrentRPC":"JSON","version":479}
  * }</pre>
  *
- * <p><b>Decoding:</b> strict JSON within {@link HeaderLimits}. Unknown members are ignored. If a member occurs several
- * times, the last occurrence counts. The members {@code code}, {@code flag}, {@code opaque} and {@code version} must be
+ * <p><b>Decoding:</b> strict JSON within {@link HeaderLimits}. Case, {@code _} and {@code -} do not matter in the names
+ * of members, because a client shares the naming strategy of fastjson with its application. The names of ext fields stay
+ * unchanged. Unknown members are ignored. If a member occurs several times, the last occurrence with the standard name
+ * counts, or else the first occurrence. The members {@code code}, {@code flag}, {@code opaque} and {@code version} must be
  * numbers that fit an {@code int}; a missing or null member counts as 0. If {@code extFields} is null or an empty string, there
  * are no ext fields. Ext field values may be strings, numbers or booleans. Numbers and booleans are converted to text. Fields
  * whose value is null, an object or an array count as missing. Headers are decoded with {@link JsonReader} because
@@ -26,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * are null are omitted. A lone surrogate becomes {@code ?}.
  */
 final class JsonHeaderCodec implements HeaderCodec {
+    private static final List<String> MEMBERS =
+            List.of("code", "extFields", "flag", "language", "opaque", "remark", "version");
+
     private final HeaderLimits limits;
 
     JsonHeaderCodec(HeaderLimits limits) {
@@ -106,6 +112,29 @@ final class JsonHeaderCodec implements HeaderCodec {
         }
     }
 
+    /** Returns the index of the member that a name means in any spelling, or -1 for an unknown member. */
+    static int indexOfMember(String name) {
+        int index = MEMBERS.indexOf(name);
+        for (int i = 0; index < 0 && i < MEMBERS.size(); i++) {
+            index = isSpellingOf(MEMBERS.get(i), name) ? i : -1;
+        }
+        return index;
+    }
+
+    private static boolean isSpellingOf(String member, String name) {
+        int matched = 0;
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            // The bit 0x20 converts an ASCII letter to lower case.
+            if (c != '_'
+                    && c != '-'
+                    && (matched == member.length() || (c | 0x20) != (member.charAt(matched++) | 0x20))) {
+                return false;
+            }
+        }
+        return matched == member.length();
+    }
+
     /** Decodes one header. */
     private static final class Reader {
         private final JsonReader json;
@@ -116,6 +145,9 @@ final class JsonHeaderCodec implements HeaderCodec {
         private int version;
         private LanguageCode language = LanguageCode.JAVA;
         private @Nullable String remark;
+
+        /** One bit for each member that has occurred. */
+        private int seenMembers;
 
         Reader(JsonReader json, ExtFieldsBuilder fields) {
             this.json = json;
@@ -132,7 +164,13 @@ final class JsonHeaderCodec implements HeaderCodec {
         }
 
         private void member(String name) {
-            switch (name) {
+            int index = indexOfMember(name);
+            if (index < 0 || ((seenMembers & 1 << index) != 0 && !MEMBERS.contains(name))) {
+                json.skip();
+                return;
+            }
+            seenMembers |= 1 << index;
+            switch (MEMBERS.get(index)) {
                 case "code" -> code = integer();
                 case "opaque" -> opaque = integer();
                 case "flag" -> flag = integer();
@@ -140,7 +178,7 @@ final class JsonHeaderCodec implements HeaderCodec {
                 case "language" -> language = language();
                 case "remark" -> remark = text();
                 case "extFields" -> extFields();
-                default -> json.skip();
+                default -> throw new AssertionError(name);
             }
         }
 

@@ -57,6 +57,8 @@ class FastHeaderParserTest {
                 "{\"code\":99999999999}",
                 "{\"language\":\"12\"}",
                 "{\"later\":{}}",
+                "{\"Code\":105}",
+                "{\"code\":105,\"ext_fields\":null}",
                 "{\"extFields\":{},\"extFields\":{\"topic\":\"x\"}}"
             })
     void unusual_headers_are_not_supported(String header) {
@@ -78,7 +80,7 @@ class FastHeaderParserTest {
     }
 
     /**
-     * Generates headers with shuffled members, whitespace and unknown members, and modifies most of them: truncated, or
+     * Generates headers with shuffled members, whitespace, and unknown, renamed and repeated members, and modifies most of them: truncated, or
      * with changed or inserted bytes.
      */
     @ParameterizedTest
@@ -138,6 +140,12 @@ class FastHeaderParserTest {
                 "\"x\":"
                         + List.of("true", "false", "null", "12", "\"t\"", "-0", "1.5", "[1]")
                                 .get(random.nextInt(8))));
+        for (int i = random.nextInt(3); i > 0; i--) {
+            String name = List.of("code", "Code", "_flag", "OPAQUE", "ver-sion", "Remark", "Language", "ext_fields")
+                    .get(random.nextInt(8));
+            members.add("\"" + name + "\":"
+                    + List.of("7", "null", "\"GO\"", "{\"a\":\"b\"}").get(random.nextInt(4)));
+        }
         Collections.shuffle(members, random);
         String separator = List.of(",", " , ", ",\n").get(random.nextInt(3));
         String text = "{" + String.join(separator, members.subList(0, random.nextInt(members.size()))) + "}";

@@ -52,6 +52,32 @@ class JsonHeaderCodecTest {
         assertThat(command.defect()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'code':105,'ext_fields':{'Zone_name':'a'},'flag':2,'language':'GO','opaque':7,'remark':'r','version':407}",
+                "{'Code':105,'ExtFields':{'Zone_name':'a'},'Flag':2,'Language':'GO','Opaque':7,'Remark':'r','Version':407}",
+                "{'CODE':105,'ext-fields':{'Zone_name':'a'},'_flag_':2,'langUage':'GO','o-paque':7,'RE_MARK':'r','version-':407}"
+            })
+    void case_and_separators_matter_only_in_the_names_of_ext_fields(String header) throws MalformedHeaderException {
+        assertThat(encode(decode(header.replace('\'', '"'))).replace('"', '\''))
+                .isEqualTo("{'code':105,'extFields':{'Zone_name':'a'},'flag':2,'language':'GO','opaque':7,'remark':'r',"
+                        + "'serializeTypeCurrentRPC':'JSON','version':407}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'code':105,'Code':1}",
+                "{'code':105,'Code':'text'}",
+                "{'Code':1,'code':105}",
+                "{'Code':105,'CODE':1}",
+                "{'cod':1,'codes':1,'co de':1,'isCode':1,'_':1,'Code':105}"
+            })
+    void standard_name_wins_and_otherwise_the_first_spelling(String header) throws MalformedHeaderException {
+        assertThat(decode(header.replace('\'', '"')).code()).isEqualTo(105);
+    }
+
     @Test
     void missing_members_have_defaults() throws MalformedHeaderException {
         RemotingCommand command = decode("{}");

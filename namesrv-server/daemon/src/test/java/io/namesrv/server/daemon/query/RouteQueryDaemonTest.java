@@ -6,6 +6,7 @@ import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.protocol.SerializeType;
+import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -230,5 +231,28 @@ final class RouteQueryDaemonTest {
                   "enableActingMaster":false}],
                  "filterServerTable":{},
                  "queueDatas":[{"brokerName":"b2","perm":6,"readQueueNums":4,"topicSysFlag":0,"writeQueueNums":4}]}"""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'code':105,'ext_fields':{'topic':'t1'},'flag':0,'language':'JAVA','opaque':1,'serialize_type_current_r_p_c':'JSON','version':407}",
+                "{'Code':105,'ExtFields':{'topic':'t1'},'Flag':0,'Language':'JAVA','Opaque':1,'SerializeTypeCurrentRPC':'JSON','Version':407}"
+            })
+    void client_with_a_naming_strategy_of_fastjson_gets_the_route(String header) throws Exception {
+        daemon.register(master());
+        Request standard = ROUTE.version(Request.V4_9_7).opaque(1);
+        Reply route = daemon.request(standard);
+        DaemonConnection client = daemon.connect();
+
+        client.expectResponse(standard);
+        client.writeBytes(Request.bytes(out -> {
+            out.writeInt(4 + header.length());
+            out.writeInt(header.length());
+            out.writeBytes(header.replace('\'', '"'));
+        }));
+
+        assertThat(client.nextReply()).isEqualTo(route);
+        assertThat(route.body()).contains(TestBroker.ADDR);
     }
 }
