@@ -79,6 +79,12 @@ public final class ApachePeers {
         return new ApachePeers(PeerJars.containerClassPath(version), directory, namesrv, List.of());
     }
 
+    /** Creates the brokers of a release that uses fastjson 1, and the client that sets its naming strategy. */
+    public static ApachePeers withFastjson(String version, Path directory, String namesrv)
+            throws IOException, InterruptedException {
+        return new ApachePeers(PeerJars.fastjsonClassPath(version), directory, namesrv, List.of());
+    }
+
     /** Creates the clients of a release with the route watch. */
     public static ApachePeers withRouteWatch(String version, Path directory) throws IOException, InterruptedException {
         return new ApachePeers(PeerJars.routeWatchClassPath(version), directory, "", List.of());

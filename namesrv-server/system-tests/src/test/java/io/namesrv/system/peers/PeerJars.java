@@ -63,6 +63,12 @@ final class PeerJars {
                 List.of("PeerClient.java", "TrafficClient.java", "WarmMqadmin.java"));
     }
 
+    /** Returns the class path of a release with the client that configures fastjson 1, which 5.5.1 does not have. */
+    static String fastjsonClassPath(String version) throws IOException, InterruptedException {
+        return classPath(
+                version, "fastjson", "pom.xml", List.of(), List.of("NamingStrategyClient.java", "PeerClient.java"));
+    }
+
     /** Returns the classes of the route watch. Like its jar, the watch is compiled against 5.3.3. */
     private static synchronized Path routeWatchClasses() throws IOException, InterruptedException {
         if (!routeWatchCompiled) {
