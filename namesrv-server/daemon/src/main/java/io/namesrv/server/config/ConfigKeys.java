@@ -98,7 +98,9 @@ public final class ConfigKeys {
             .updatable()
             .affects(Effect.SOME_RESPONSES)
             .doc("If true, a topic of a broker is deleted when the broker sends a registration that does "
-                    + "not contain the topic.");
+                    + "not contain the topic. The brokers need enableSingleTopicRegister=true. Otherwise, one "
+                    + "updateTopic removes the broker's other routes until its next full registration, as with "
+                    + "Apache's NameServer.");
     public static final ConfigKey<Boolean> ENABLE_ALL_TOPIC_LIST = key("enableAllTopicList", BOOL, true)
             .updatable()
             .affects(Effect.SOME_RESPONSES)
