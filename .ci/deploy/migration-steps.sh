@@ -124,7 +124,8 @@ prepare() {
         manual migrate.md '2. Create a start script' 3
         echo "${1-}"
         manual migrate.md '3. Check the settings' 1
-    )"
+    )" | tee /root/prepared
+    grep '^ok: both servers use ' /root/prepared
 }
 
 # Does the same after it has started the broker's unit: start_and_prepare [COMMANDS BEFORE STEP 3]

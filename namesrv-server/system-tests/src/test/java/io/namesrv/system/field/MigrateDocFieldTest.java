@@ -27,7 +27,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,24 @@ final class MigrateDocFieldTest {
     private static final Duration SECTION_LIMIT = Duration.ofMinutes(5);
     private static final String START_SCRIPT = "2. Create a start script";
     private static final String SETTINGS = "3. Check the settings";
+    private static final String UPGRADE = "With your own unit or script";
+    private static final String SAME_FILE = "\nok: both servers use ";
+    private static final String NO_FILE = "\nok: the server has no key/value file\n";
+    private static final String PROBLEM = "\nPROBLEM: the old server reports ";
+    private static final String START_APACHE = "cd \"$THEIRS/bin\"; nohup sh mqnamesrv -c \"$FILE\" >/dev/null 2>&1 &";
+
+    /** The commands with which the manual of 1.5.3 has created the start script. */
+    private static final String START_SCRIPT_OF_1_5_3 = """
+            cat > "$NS" <<END
+            #!/bin/sh
+            unset ROCKETMQ_HOME
+            export JAVA_HOME="$JDK"
+            export JAVA_OPT="$JAVA_OPT"
+            export JAVA_OPT_EXT=""
+            exec "$OURS/bin/mqnamesrv" "\\$@" -c "$FILE"
+            END
+            chmod +x "$NS"
+            """;
 
     /** A variable whose value the reader must adapt. Only these variables have a comment. */
     private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.* # .*$", Pattern.MULTILINE);
@@ -76,6 +96,7 @@ final class MigrateDocFieldTest {
     private final Map<String, String> values = new HashMap<>();
     private final int controllerPort = FreePorts.forServer();
     private final BrokerSetup broker = Clusters.master("field-a").with("registerNameServerPeriod", "10000");
+    private final List<String> launcher = new ArrayList<>();
     private NamesrvHome home;
     private int sections;
 
@@ -86,9 +107,6 @@ final class MigrateDocFieldTest {
         settings.put("enableControllerInNamesrv", "false");
         settings.put("adminPort", Integer.toString(FreePorts.forServer()));
         home = NamesrvHome.create(directory, settings);
-        // The shell of this test exits at the first error, which includes the listing of a missing file.
-        Files.writeString(
-                Files.createDirectory(home.path().resolve("namesrv")).resolve("kvConfig.json"), "{\"configTable\":{}}");
     }
 
     /** Starts a broker and two of Apache's servers, with the TLS options in the start script. Returns their clients. */
@@ -97,6 +115,39 @@ final class MigrateDocFieldTest {
         NamesrvProcess other = processes.add(NamesrvProcess.startApache(
                 Clusters.NEWEST, directory.resolve("other"), FreePorts.forServer(), Map.of(), tlsOptions));
         String list = home.address() + ";" + other.address();
+        installBothServers(list, tlsOptions);
+
+        ApachePeers clients = ApachePeers.of(Clusters.NEWEST, directory, list)
+                .withJvmOptions(tlsOptions)
+                .withJvmOptions("-Dtls.enable=" + tls);
+        run(START_APACHE);
+        processes.add(clients.startBroker(broker));
+        for (int port : List.of(home.port(), other.endpoint().port())) {
+            await().atMost(SECTION_LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .ignoreExceptions()
+                    .until(() -> RawQuery.clusters()
+                            .send(new NamesrvAddress(port, tls))
+                            .body()
+                            .contains(broker.address()));
+        }
+        return clients;
+    }
+
+    /** Starts one of Apache's servers, without a broker and without a peer from which namesrv could get data. */
+    private void startSingleServer() throws Exception {
+        installBothServers(home.address());
+        run("export LC_ALL=C.UTF-8; " + START_APACHE);
+        await().atMost(SECTION_LIMIT)
+                .ignoreExceptions()
+                .until(() -> RawQuery.clusters()
+                                .send(new NamesrvAddress(home.port(), false))
+                                .code()
+                        == 0);
+    }
+
+    /** Writes Apache's scripts, the link to namesrv, and the variables of the manual. */
+    private void installBothServers(String list, String... tlsOptions) throws Exception {
         Path theirs = directory.resolve("theirs");
         ApacheScripts.write(
                 theirs, ApachePeers.allPrograms(Clusters.NEWEST, directory, "").withJvmOptions(tlsOptions), "namesrv");
@@ -122,28 +173,12 @@ final class MigrateDocFieldTest {
                 "-Downer=operator",
                 "CONTROLLER",
                 "127.0.0.1:" + controllerPort));
+        values.put("TLS", "");
 
-        String variables = VARIABLE.matcher(blocks("migrate.md", START_SCRIPT).get(0))
-                .replaceAll(variable -> Matcher.quoteReplacement(assignment(variable.group(1))));
         Files.writeString(
                 home.path().resolve("namesrv.env"),
-                variables + (tls ? inlineCommand("migrate.md", "With TLS", "TLS=") + "\n" : ""));
-
-        ApachePeers clients = ApachePeers.of(Clusters.NEWEST, directory, list)
-                .withJvmOptions(tlsOptions)
-                .withJvmOptions("-Dtls.enable=" + tls);
-        run("cd \"$THEIRS/bin\"; nohup sh mqnamesrv -c \"$FILE\" >/dev/null 2>&1 &");
-        processes.add(clients.startBroker(broker));
-        for (int port : List.of(home.port(), other.endpoint().port())) {
-            await().atMost(SECTION_LIMIT)
-                    .pollInterval(Duration.ofSeconds(1))
-                    .ignoreExceptions()
-                    .until(() -> RawQuery.clusters()
-                            .send(new NamesrvAddress(port, tls))
-                            .body()
-                            .contains(broker.address()));
-        }
-        return clients;
+                withValues(blocks("migrate.md", START_SCRIPT).get(0))
+                        + (tlsOptions.length > 0 ? inlineCommand("migrate.md", "With TLS", "TLS=") + "\n" : ""));
     }
 
     @AfterEach
@@ -157,11 +192,18 @@ final class MigrateDocFieldTest {
         }
     }
 
-    @Test
-    void name_server_is_replaced_upgraded_and_restored() throws Exception {
-        startCluster();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void name_server_is_replaced_upgraded_and_restored(boolean hasKeyValueFile) throws Exception {
+        ApachePeers clients = startCluster();
+        if (hasKeyValueFile) {
+            saveOrderConfiguration(clients.namesrvAddresses());
+        }
 
-        assertThat(run(preparation())).containsPattern("(?m)^namesrv \\d+\\.\\d+");
+        assertThat(run(preparation()))
+                .containsPattern("(?m)^namesrv \\d+\\.\\d+")
+                .contains("\n-c " + home.settings() + "\n", hasKeyValueFile ? SAME_FILE : NO_FILE)
+                .doesNotContain("No such file");
         assertThat(run(checks()))
                 .contains("warning: listenPort: cannot listen on", "ok: no errors", "equal: ")
                 .containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
@@ -169,8 +211,7 @@ final class MigrateDocFieldTest {
                 .contains("\nready\n", "equal: ", "brokers      1 (ALIVE 1)")
                 .doesNotContain("cannot reach");
 
-        run(section("upgrade.md", "With your own unit or script"));
-        run(inlineCommand("upgrade.md", "With your own unit or script", "mqshutdown"));
+        upgradeByHand();
         assertThat(run(section("migrate.md", "5. Verify"))).contains("equal: ", "brokers      1 (ALIVE 1)");
         assertThat(serverCommandLines())
                 .singleElement()
@@ -186,7 +227,7 @@ final class MigrateDocFieldTest {
         home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
         saveOrderConfigurationWithoutPeers();
 
-        run(preparation());
+        assertThat(run(preparation())).contains(SAME_FILE);
         run(switchByHand());
 
         assertOrderConfiguration(home.port());
@@ -197,8 +238,8 @@ final class MigrateDocFieldTest {
         home.changeSetting("kvConfigPath", "${user.home}/namesrv/kvConfig.json");
         saveOrderConfigurationWithoutPeers();
 
-        assertThat(run(preparation().stripTrailing() + " || cp \"$KV\" copy.json"))
-                .contains("/bin/${user.home}/namesrv/kvConfig.json\n");
+        assertThat(run(preparation() + "cp \"$KV\" copy.json"))
+                .contains(PROBLEM, "/bin/${user.home}/namesrv/kvConfig.json, and namesrv uses ");
         assertThat(home.path().resolve("copy.json")).exists();
         home.changeSetting("kvConfigPath", home.path().resolve("copy.json").toString());
         assertThat(run(section("migrate.md", "If the key/value file is not listed")))
@@ -208,10 +249,112 @@ final class MigrateDocFieldTest {
         assertOrderConfiguration(home.port());
     }
 
-    /** Removes the second server from the list, because namesrv could otherwise get data from there. */
+    @Test
+    void missing_file_at_a_relative_path_passes_the_check_unless_namesrv_would_load_another_file() throws Exception {
+        home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
+        startSingleServer();
+
+        assertThat(run(preparation())).endsWith(NO_FILE);
+
+        Path outdated = Files.createFile(directory.resolve("outdated.json"));
+        home.changeSetting("kvConfigPath", outdated.toString());
+        assertThat(run(preparation())).contains(PROBLEM);
+    }
+
+    /** Depending on the locale, mqadmin prints question marks or other characters. */
+    @Test
+    void order_configuration_at_a_garbled_path_fails_the_check() throws Exception {
+        Files.writeString(home.settings(), "kvConfigPath=../\\u914d\\u7f6e/kvConfig.json\n", StandardOpenOption.APPEND);
+        saveOrderConfigurationWithoutPeers();
+
+        for (String locale : List.of("C", "C.UTF-8")) {
+            assertThat(run("export LC_ALL=" + locale + "\n" + preparation())).contains(PROBLEM);
+        }
+    }
+
+    @Test
+    void read_only_file_stays_unchanged_and_its_relative_path_fails_the_check() throws Exception {
+        home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
+        String original = Files.readString(home.settings());
+        Files.setPosixFilePermissions(home.settings(), PosixFilePermissions.fromString("r--r--r--"));
+        if (Files.isWritable(home.settings())) {
+            // Without this capability, the permissions also apply to root.
+            launcher.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
+        }
+        saveOrderConfigurationWithoutPeers();
+
+        // A reader's shell continues after an error. In the server's directory, the relative path seems to be right.
+        String output = run(startScript() + "set +e; cd \"$THEIRS/bin\"\n" + keyValueCheck() + "true");
+
+        assertThat(home.settings()).hasContent(original);
+        assertThat(output).contains("Permission denied", PROBLEM);
+    }
+
+    /** A file that is replaced would belong to the reader, and its links would keep the previous content. */
+    @Test
+    void file_is_edited_in_place_and_repeated_steps_keep_the_backups() throws Exception {
+        home.changeSetting("enableControllerInNamesrv", "true");
+        saveOrderConfigurationWithoutPeers();
+        String original = Files.readString(home.settings());
+        Path link = Files.createLink(directory.resolve("link.properties"), home.settings());
+        Files.writeString(home.path().resolve("namesrv.sh"), "the reader's script");
+        String steps = startScript()
+                + section("migrate-controller.md", "1. Give the controller its own file")
+                + keyValueCheck();
+
+        run(steps);
+        run(steps);
+
+        assertThat(Files.isSameFile(link, home.settings())).isTrue();
+        assertThat(link)
+                .content()
+                .contains("enableControllerInNamesrv=false")
+                .containsOnlyOnce("kvConfigPath=")
+                .containsOnlyOnce("comparePeers=");
+        assertThat(home.path().resolve("namesrv.properties.before-migration")).hasContent(original);
+        assertThat(home.path().resolve("namesrv.sh.before-migration")).hasContent("the reader's script");
+    }
+
+    @Test
+    void upgrade_keeps_the_edited_start_script_of_1_5_3() throws Exception {
+        startSingleServer();
+        Path script = home.path().resolve("namesrv.sh");
+        String options = "export JAVA_OPT='-Duser.home=" + home.path() + "'";
+        values.put("NS", script.toString());
+        values.put("ACCOUNT", System.getProperty("user.name"));
+        String variables = String.join("\n", assignment("NS"), assignment("ACCOUNT"), options, "");
+        run(variables + START_SCRIPT_OF_1_5_3);
+        String edited = Files.readString(script)
+                .replace("JAVA_OPT_EXT=\"\"", "JAVA_OPT_EXT=-Downer=editor JAVA_HEAP_SIZE=200m");
+        Files.writeString(script, edited);
+        run(variables + switchByHand());
+
+        Files.writeString(
+                home.path().resolve("namesrv.env"),
+                withValues(section("upgrade.md", "If namesrv.env is missing")).replace("export JAVA_OPT=\"\"", options),
+                StandardOpenOption.APPEND);
+        upgradeByHand();
+        run(blocks("migrate.md", "5. Verify").get(0));
+
+        assertThat(script).hasContent(edited);
+        assertThat(serverCommandLines())
+                .singleElement()
+                .asString()
+                .contains(
+                        "script=" + BuildPaths.home().toRealPath() + "/bin/mqnamesrv",
+                        " -Downer=editor ",
+                        " -Xmx200m ");
+    }
+
+    /** Upgrades and restarts the server, and asserts that the new version has checked the settings. */
+    private void upgradeByHand() throws Exception {
+        assertThat(run(section("upgrade.md", UPGRADE).replace("| sh -s", "| sh -xs")))
+                .contains("exec " + values.get("DIR") + "/bin/mqnamesrv check-config", "ok: no errors");
+        run(inlineCommand("upgrade.md", UPGRADE, "mqshutdown"));
+    }
+
     private void saveOrderConfigurationWithoutPeers() throws Exception {
-        startCluster();
-        Files.writeString(home.path().resolve("namesrv.env"), "LIST=$SERVER\n", StandardOpenOption.APPEND);
+        startSingleServer();
         saveOrderConfiguration(home.address());
     }
 
@@ -373,7 +516,11 @@ final class MigrateDocFieldTest {
     }
 
     private static String preparation() throws IOException {
-        return startScript() + blocks("migrate.md", SETTINGS).get(0);
+        return startScript() + keyValueCheck();
+    }
+
+    private static String keyValueCheck() throws IOException {
+        return blocks("migrate.md", SETTINGS).get(0);
     }
 
     private String checks() throws IOException {
@@ -398,6 +545,11 @@ final class MigrateDocFieldTest {
                 + "until %s | grep -q field-a; do sleep 1; done\n%s\n".formatted(checks.get(0), checks.get(1));
     }
 
+    private String withValues(String commands) {
+        return VARIABLE.matcher(commands)
+                .replaceAll(variable -> Matcher.quoteReplacement(assignment(variable.group(1))));
+    }
+
     private String assignment(String variable) {
         assertThat(values).containsKey(variable);
         return variable + "='" + values.get(variable) + "'";
@@ -408,15 +560,15 @@ final class MigrateDocFieldTest {
      * directory. Returns their output.
      */
     private String run(String commands) throws Exception {
-        String script = STAND_INS + assignment("DIR") + "\nTLS=\n. ./namesrv.env\n"
-                + VARIABLE.matcher(commands.replace("/etc/systemd/system/", ""))
-                        .replaceAll(variable -> Matcher.quoteReplacement(assignment(variable.group(1))));
+        String script = STAND_INS + assignment("DIR") + "\n. ./namesrv.env\n"
+                + withValues(commands.replace("/etc/systemd/system/", ""));
         Path user = home.path();
         Map<String, String> environment = Map.of(
                 "PATH", System.getenv("PATH"),
                 "JAVA_HOME", BuildPaths.jdk().toString(),
                 "JAVA_OPT_EXT", "-Xms64m -Xmx256m -Duser.home=" + user);
-        List<String> command = List.of("sh", "-eux", "-c", script);
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(List.of("sh", "-eux", "-c", script));
         try (ChildProcess shell = ChildProcess.start("section-" + ++sections, user, environment, command)) {
             int exitCode = shell.awaitExit(SECTION_LIMIT);
             assertThat(exitCode).as(shell.output()).isZero();
