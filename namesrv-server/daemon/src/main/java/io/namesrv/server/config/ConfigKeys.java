@@ -319,8 +319,8 @@ public final class ConfigKeys {
                     "brokerIdentity", oneOf(BrokerIdentityPolicy.class, "latest", "sticky"), "latest")
             .affects(Effect.SOME_RESPONSES)
             .doc("What happens if a registration claims the ID, address or cluster of a live broker. latest: "
-                    + "the latest registration wins. sticky: the registration is rejected, unless it has a newer "
-                    + "data version.");
+                    + "the latest registration wins, but the member with the smallest ID decides the cluster. sticky: "
+                    + "the registration is rejected, unless it has a newer data version.");
 
     // Admin server, metrics and logs
     public static final ConfigKey<Integer> ADMIN_PORT = key("adminPort", PORT, 19876)
