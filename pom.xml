@@ -4,7 +4,7 @@
 
   <groupId>io.namesrv</groupId>
   <artifactId>namesrv</artifactId>
-  <version>1.5.4</version>
+  <version>1.5.5</version>
   <packaging>pom</packaging>
 
   <name>namesrv</name>

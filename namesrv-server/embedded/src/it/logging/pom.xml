@@ -14,7 +14,7 @@
     <dependency>
       <groupId>io.namesrv</groupId>
       <artifactId>namesrv-embedded</artifactId>
-      <version>1.5.4</version>
+      <version>1.5.5</version>
       <scope>test</scope>
     </dependency>
     <dependency>
