@@ -117,8 +117,9 @@ final class BorrowOperation {
     /**
      * Returns the cluster for an offered broker: that of the members that precede it, as in a registration.
      *
-     * <p>Apache's server and older peers can report a master in the cluster of its slave. A known broker therefore
-     * changes its cluster only if it has the topic that each broker names after its own cluster.
+     * <p>Apache's server and older peers can report a master in the cluster of its slave. A broker usually has a
+     * topic that is named after its own cluster, so a known broker stays where it is if its topics confirm this, or
+     * have not been read yet.
      */
     private String clusterOf(BrokerOffer offer, RouteSnapshot rows) {
         Broker broker = offer.broker();
@@ -126,10 +127,14 @@ final class BorrowOperation {
                 .findFirst()
                 .or(() -> tables.live(broker.brokerName(), broker.brokerAddr())
                         .filter(own -> own.brokerId() == broker.brokerId())
-                        .filter(own -> rows.topics().stream()
-                                .noneMatch(topic -> topic.topic().equals(broker.clusterName()))))
+                        .filter(own -> rows.topics().isEmpty()
+                                || (!hasTopic(rows, broker.clusterName()) && hasTopic(rows, own.clusterName()))))
                 .map(BrokerLiveInfo::clusterName)
                 .orElse(broker.clusterName());
+    }
+
+    private static boolean hasTopic(RouteSnapshot rows, String name) {
+        return rows.topics().stream().anyMatch(topic -> topic.topic().equals(name));
     }
 
     private static BrokerOffer inCluster(BrokerOffer offer, String cluster) {

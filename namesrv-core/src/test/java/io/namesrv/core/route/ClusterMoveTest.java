@@ -263,7 +263,7 @@ class ClusterMoveTest {
     }
 
     @Test
-    void peer_moves_a_known_master_only_if_it_has_the_topic_of_the_new_cluster() {
+    void peer_moves_a_known_master_unless_its_topics_confirm_its_cluster() {
         tables.register(master());
         tables.register(slave().cluster(OTHER_CLUSTER));
         tables.restart();
@@ -271,8 +271,11 @@ class ClusterMoveTest {
         borrow(master().cluster(OTHER_CLUSTER).topics(topic("orders"), topic(CLUSTER)));
         assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
 
-        borrow(master().cluster(OTHER_CLUSTER).topics(topic("orders"), topic(OTHER_CLUSTER)));
+        borrow(master().cluster(OTHER_CLUSTER).topics(topic(CLUSTER), topic(OTHER_CLUSTER)));
         assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(OTHER_CLUSTER));
+
+        borrow(master()); // as with clusterTopicEnable=false
+        assertThat(tables.routes.clusterInfo()).isEqualTo(bothIn(CLUSTER));
     }
 
     private void borrow(RegistrationBuilder broker) {
