@@ -29,6 +29,7 @@ import io.namesrv.server.config.SpellingSuggestion;
 import io.namesrv.server.protocol.NameEscapes;
 import io.namesrv.server.startup.CommandLineArguments;
 import io.namesrv.server.startup.SubCommand;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -160,7 +161,8 @@ public final class NamesrvCli {
         return commands.setOut(out)
                 .setResourceBundle(ResourceBundle.getBundle("io.namesrv.server.cli.help", Locale.ROOT))
                 .setExpandAtFiles(false) // a name or a token can start with @
-                .registerConverter(String.class, NameEscapes::unescape) // not for a Path, or a VerbatimArgument
+                .registerConverter(String.class, NameEscapes::unescape)
+                .registerConverter(Path.class, NamesrvCli::readPath)
                 .setColorScheme(Help.defaultColorScheme(terminal.hasColours() ? Ansi.ON : Ansi.OFF))
                 .setParameterExceptionHandler((e, args) -> {
                     terminal.error(describe(e));
@@ -171,6 +173,12 @@ public final class NamesrvCli {
                     terminal.error(e instanceof CliException ? String.valueOf(e.getMessage()) : e.toString());
                     return e instanceof CliException known ? known.exitCode() : ExitCode.FAILURE;
                 });
+    }
+
+    /** A path of Windows can resemble an escape, so escapes count only if they alone lead to an existing file. */
+    private static Path readPath(String typed) {
+        String unescaped = NameEscapes.unescape(typed);
+        return Path.of(!new File(typed).exists() && new File(unescaped).exists() ? unescaped : typed);
     }
 
     /** Describes a mistake in the arguments. Omits the value of an unknown option, which can be a token. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.core.testing.NeedsPosix;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
@@ -77,6 +78,17 @@ class PastedArgumentsDaemonTest {
         CliInvocation.Result result = new CliInvocation(daemon.home()).run("check-config", "-c", file.toString());
 
         assertThat(result.out()).startsWith("error: listenPort: 99999 ");
+    }
+
+    @Test
+    @NeedsPosix
+    void path_with_an_invisible_character_is_accepted_as_commands_print_it() throws Exception {
+        Files.writeString(daemon.home().resolve("a\tb.properties"), "adminPort=" + port + "\n");
+
+        CliInvocation.Result result =
+                new CliInvocation(daemon.home()).run("health", "-c", daemon.home() + "/a\\u0009b.properties");
+
+        assertThat(result).isEqualTo(new CliInvocation.Result(0, "", ""));
     }
 
     @Test
