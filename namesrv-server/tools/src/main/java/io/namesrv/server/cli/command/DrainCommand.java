@@ -187,6 +187,13 @@ public final class DrainCommand extends ClusterCommand {
             DrainResultPrinter.undoCommand(results, connectionOptions())
                     .ifPresent(command -> terminal().printRaw("To undo: " + command + "\n"));
         }
+        if (namesOneGroup()) {
+            results.stream()
+                    .skip(1)
+                    .forEach(stored -> terminal()
+                            .error("the stored name " + stored.broker()
+                                    + (stored.isSuccessful() ? " is removed" : " is not removed at all name servers")));
+        }
         terminal().flush();
     }
 

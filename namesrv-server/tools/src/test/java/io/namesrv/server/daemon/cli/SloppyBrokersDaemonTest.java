@@ -228,6 +228,7 @@ final class SloppyBrokersDaemonTest {
         Result undone = run("drain", typed, "--undo", "--json", "-n", daemon.address());
 
         assertThat(undone.exitCode()).isZero();
+        assertThat(undone.err()).contains("the stored name " + typed + " is removed\n");
         assertThat(JSON.parseObject(undone.out()).getString("broker")).isEqualTo("b1");
         assertThat(route().queueDatas().get(0).perm()).isEqualTo(6);
         assertThat(undone.err()
