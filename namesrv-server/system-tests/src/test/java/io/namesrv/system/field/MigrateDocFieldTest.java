@@ -242,8 +242,7 @@ final class MigrateDocFieldTest {
                 .contains(PROBLEM, "/bin/${user.home}/namesrv/kvConfig.json, and namesrv uses ");
         assertThat(home.path().resolve("copy.json")).exists();
         home.changeSetting("kvConfigPath", home.path().resolve("copy.json").toString());
-        assertThat(run(section("migrate.md", "If the key/value file is not listed")))
-                .contains("/copy.json\n");
+        assertThat(run(section("migrate.md", "If the key/value check fails"))).contains("/copy.json\n");
         run(switchByHand());
 
         assertOrderConfiguration(home.port());
