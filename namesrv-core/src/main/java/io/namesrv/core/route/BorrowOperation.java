@@ -115,7 +115,7 @@ final class BorrowOperation {
     }
 
     /**
-     * Returns the cluster for an offered broker: that of the members that precede it, as in a registration.
+     * Returns the cluster of an offered broker. Members with a smaller ID decide it, as in a registration.
      *
      * <p>Apache's server and older peers can report a master in the cluster of its slave. A broker usually has a
      * topic that is named after its own cluster, so a known broker stays where it is if its topics confirm this, or
