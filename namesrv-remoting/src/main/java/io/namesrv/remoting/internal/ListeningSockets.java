@@ -2,8 +2,12 @@ package io.namesrv.remoting.internal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,9 +22,33 @@ public final class ListeningSockets {
 
     /** Returns the sockets as the links in {@code /proc/PID/fd} name them. */
     public static List<Path> onPort(int port) throws IOException {
-        return listeners(port).keySet().stream()
-                .map(inode -> Path.of("socket:[" + inode + "]"))
-                .toList();
+        return listeners(port).keySet().stream().map(ListeningSockets::link).toList();
+    }
+
+    /** Like {@link #onPort}, but omits the sockets that are bound to another address. */
+    public static List<Path> accepting(InetAddress host, int port) throws IOException {
+        List<Path> sockets = new ArrayList<>();
+        for (Map.Entry<String, String> socket : listeners(port).entrySet()) {
+            InetAddress bound = parseHost(socket.getValue());
+            if (bound.isAnyLocalAddress() || bound.equals(host)) {
+                sockets.add(link(socket.getKey()));
+            }
+        }
+        return sockets;
+    }
+
+    private static Path link(String inode) {
+        return Path.of("socket:[" + inode + "]");
+    }
+
+    /** The kernel prints an address as 32-bit numbers, which it reads in the byte order of the machine. */
+    private static InetAddress parseHost(String address) throws IOException {
+        int digits = address.indexOf(':');
+        ByteBuffer bytes = ByteBuffer.allocate(digits / 2).order(ByteOrder.nativeOrder());
+        for (int i = 0; i < digits; i += 8) {
+            bytes.putInt(Integer.parseUnsignedInt(address, i, i + 8, 16));
+        }
+        return InetAddress.getByAddress(bytes.array());
     }
 
     /** Returns whether the port has exactly one socket, which is bound to the wildcard address. */

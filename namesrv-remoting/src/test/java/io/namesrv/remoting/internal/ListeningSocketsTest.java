@@ -2,12 +2,36 @@ package io.namesrv.remoting.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.Collections;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class ListeningSocketsTest {
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void socket_accepts_connections_only_to_its_own_address() throws Exception {
+        InetAddress first = InetAddress.getByName("127.0.0.1");
+        InetAddress second = InetAddress.getByName("127.0.0.2");
+        try (ServerSocket socket = new ServerSocket(0, 1, first)) {
+            int port = socket.getLocalPort();
+
+            assertThat(ListeningSockets.accepting(first, port))
+                    .singleElement()
+                    .matches(link -> ListeningSockets.hasOpen(ProcessHandle.current(), link));
+            assertThat(ListeningSockets.accepting(second, port))
+                    .doesNotContainAnyElementsOf(ListeningSockets.accepting(first, port));
+        }
+        try (ServerSocket wildcard = new ServerSocket(0)) {
+            assertThat(ListeningSockets.accepting(second, wildcard.getLocalPort()))
+                    .hasSize(1);
+        }
+    }
+
     @Test
     void table_is_read_only_up_to_its_first_connection() {
         AtomicInteger readConnections = new AtomicInteger();

@@ -2,8 +2,11 @@ package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.RecordJson;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -100,6 +103,23 @@ public final class ConfigFormatter {
     /** Returns the value of a setting for display. Secrets are shown as {@code ***}. */
     public String displayValue(String key) {
         return config.setting(key).displayValue();
+    }
+
+    /** Returns the source of a setting's value, such as {@code default} or {@code file /etc/namesrv.properties:12}. */
+    public String source(String key) {
+        return config.setting(key).source().location();
+    }
+
+    /** Returns the line of a properties file that sets an absolute path; empty if namesrv would read another path. */
+    public static Optional<String> line(ConfigKey<Path> key, Path path) {
+        try {
+            String text = key.normalize(path.toString(), new PathVariables(Map.of(), Map.of())::resolve);
+            return Path.of(text).equals(path)
+                    ? Optional.of(PropertiesEditor.line(key.name(), text).strip())
+                    : Optional.empty();
+        } catch (ConfigException ignored) {
+            return Optional.empty(); // for example, the name contains a variable
+        }
     }
 
     private SortedMap<String, String> displayValues() {

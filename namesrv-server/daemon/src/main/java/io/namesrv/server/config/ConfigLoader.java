@@ -2,6 +2,7 @@ package io.namesrv.server.config;
 
 import io.namesrv.server.config.ConfigSource.Kind;
 import io.namesrv.server.file.AtomicFile;
+import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +117,7 @@ public final class ConfigLoader {
         }
 
         Path savedFile = parse(ConfigKeys.CONFIG_STORE_PATH).value();
-        if (file.isEmpty() || !isSame(savedFile, file.get())) {
+        if (file.isEmpty() || !FileOperations.isSameFile(savedFile, file.get())) {
             readSavedChanges(savedFile, repairs);
         }
         deriveThreads();
@@ -195,7 +196,7 @@ public final class ConfigLoader {
     /** Warns if the installation has a file of this name that is not the one in {@code rocketmqHome}. */
     private void warnIfIgnored(String name) throws ConfigException {
         Path home = parse(ConfigKeys.ROCKETMQ_HOME).value();
-        Optional<Path> ignored = installed(name).filter(file -> !isSame(file, home.resolve(name)));
+        Optional<Path> ignored = installed(name).filter(file -> !FileOperations.isSameFile(file, home.resolve(name)));
         if (ignored.isEmpty()) {
             return;
         }
@@ -230,7 +231,7 @@ public final class ConfigLoader {
             return false;
         }
         Path store = files.get(key);
-        if (isSame(store, file)) {
+        if (FileOperations.isSameFile(store, file)) {
             return false;
         }
         String reason;
@@ -292,14 +293,6 @@ public final class ConfigLoader {
         ConfigChecks.checkSaved(file, entries, problems);
         ignoredFiles.put(file, entries);
         files.putAll(entries, ConfigSource.saved(file), key -> key.isUpdatable() && !blackList.contains(key.name()));
-    }
-
-    private static boolean isSame(Path first, Path second) {
-        try {
-            return Files.isSameFile(first, second);
-        } catch (IOException ignored) {
-            return false;
-        }
     }
 
     /**

@@ -70,6 +70,21 @@ public final class FileOperations {
         }
     }
 
+    /** Returns whether both paths are equal or lead to the same existing file. */
+    public static boolean isSameFile(Path first, Path second) {
+        try {
+            return Files.isSameFile(first, second);
+        } catch (IOException ignored) {
+            return false;
+        }
+    }
+
+    /** Resolves a path against a directory, and removes {@code ..} unless the result would be another file. */
+    public static Path resolve(Path directory, Path path) {
+        Path full = directory.resolve(path);
+        return Files.notExists(full) || isSameFile(full, full.normalize()) ? full.normalize() : full;
+    }
+
     /** Returns the directory of a file. */
     static Path directory(Path file) {
         Path parent = file.toAbsolutePath().getParent();

@@ -58,11 +58,14 @@ public final class PortCheck implements AutoCloseable {
 
     private final NamesrvConfig config;
     private final TlsOptions tls;
+    private final Optional<ProcessHandle> replaced;
     private final Consumer<Finding> findings;
     private final List<Port> ports = new ArrayList<>();
     private final List<ServerSocket> sockets = new ArrayList<>();
 
-    PortCheck(NamesrvConfig config, TlsOptions tls, Consumer<Finding> findings) {
+    /** Creates a check that reports nothing about the ports on which the process {@code replaced} listens. */
+    PortCheck(NamesrvConfig config, TlsOptions tls, Optional<ProcessHandle> replaced, Consumer<Finding> findings) {
+        this.replaced = replaced;
         this.config = config;
         this.tls = tls;
         this.findings = findings;
@@ -94,6 +97,10 @@ public final class PortCheck implements AutoCloseable {
             socket.setReuseAddress(true);
             socket.bind(port.address());
         } catch (IOException e) {
+            if (SocketErrors.isLocalAddress(address)
+                    && replaced.filter(process -> mayListenOn(process, number)).isPresent()) {
+                return;
+            }
             Optional<String> oldServer =
                     SocketErrors.isLocalAddress(address) ? findOldServer(address, number, http) : Optional.empty();
             if (oldServer.isPresent()) {

@@ -67,6 +67,20 @@ public final class PreflightCheck {
     /** Checks the settings, and then everything else that the name server needs to start. */
     public static Report check(
             Map<String, String> properties, Map<String, String> environment, Optional<Path> configFile) {
+        return check(properties, environment, configFile, false);
+    }
+
+    /** Like {@link #check}, but also compares the settings with the name server that runs on {@code listenPort}. */
+    public static Report checkMigration(
+            Map<String, String> properties, Map<String, String> environment, Optional<Path> configFile) {
+        return check(properties, environment, configFile, true);
+    }
+
+    private static Report check(
+            Map<String, String> properties,
+            Map<String, String> environment,
+            Optional<Path> configFile,
+            boolean migration) {
         Result checked = ConfigValidator.check(properties, environment, configFile);
         if (checked.loaded().isEmpty()) {
             return new Report(checked.findings(), Optional.empty());
@@ -76,7 +90,10 @@ public final class PreflightCheck {
         check.findings.addAll(checked.findings());
         TlsOptions tls = check.checkTls();
         Optional<PlannedCapacity> capacity = check.checkCapacity(tls);
-        return new Report(check.findings(tls), capacity);
+        Optional<ProcessHandle> replaced = migration
+                ? new MigrationCheck(checked.loaded().get(), check::error).run(properties, environment, tls)
+                : Optional.empty();
+        return new Report(check.findings(tls, replaced), capacity);
     }
 
     /** Returns the TLS options, or the defaults if the options are invalid. */
@@ -103,12 +120,12 @@ public final class PreflightCheck {
         }
     }
 
-    private List<Finding> findings(TlsOptions tls) {
+    private List<Finding> findings(TlsOptions tls, Optional<ProcessHandle> replaced) {
         attempt(() -> SerializeType.configured(properties, environment));
         config.accountsFile().ifPresent(file -> attempt(() -> checkAccounts(file)));
         config.get(ConfigKeys.NSADDR_FILE).ifPresent(file -> attempt(() -> NameServerList.open(file)));
         checkFiles();
-        checkPorts(tls);
+        checkPorts(tls, replaced);
         return List.copyOf(findings);
     }
 
@@ -203,8 +220,8 @@ public final class PreflightCheck {
 
     // ---- ports
 
-    private void checkPorts(TlsOptions tls) {
-        try (PortCheck ports = new PortCheck(config, tls, findings::add)) {
+    private void checkPorts(TlsOptions tls, Optional<ProcessHandle> replaced) {
+        try (PortCheck ports = new PortCheck(config, tls, replaced, findings::add)) {
             ports.checkRemoting(ConfigKeys.LISTEN_PORT.name(), config.get(ConfigKeys.LISTEN_PORT));
             if (config.get(ConfigKeys.ADMIN_PORT) > 0) {
                 ports.checkHttp(ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);

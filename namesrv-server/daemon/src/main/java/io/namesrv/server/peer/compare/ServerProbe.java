@@ -5,6 +5,8 @@ import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.netty.RemotingClient;
+import io.namesrv.remoting.protocol.RemotingCommand;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.client.Answer;
 import io.namesrv.server.client.Answers;
 import io.namesrv.server.client.NamesrvClient;
@@ -22,12 +24,14 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -170,7 +174,8 @@ public final class ServerProbe implements AutoCloseable {
         return valueOf(client.askAllForTopicList()).thenApply(NameValidator::namedTopics);
     }
 
-    CompletableFuture<Optional<ServerDescription>> description() {
+    /** Queries the description of the server; empty for Apache's server. */
+    public CompletableFuture<Optional<ServerDescription>> description() {
         return valueOf(client.askAllForDescription());
     }
 
@@ -195,7 +200,7 @@ public final class ServerProbe implements AutoCloseable {
      * Queries the settings of the server. If the server rejects the request, the probe does not repeat it, because
      * servers log each request that they deny. A temporary rejection, such as "busy", is not remembered.
      */
-    CompletableFuture<SortedMap<String, String>> settings() {
+    public CompletableFuture<SortedMap<String, String>> settings() {
         Throwable rejection = settingsRejection;
         if (rejection != null) {
             return CompletableFuture.failedFuture(rejection);
@@ -203,6 +208,13 @@ public final class ServerProbe implements AutoCloseable {
         return valueOf(client.askAllForNamesrvConfig())
                 .whenComplete((settings, thrown) -> settingsRejection =
                         thrown != null && ProbeFailure.of(thrown).isLastingRejection() ? thrown : null);
+    }
+
+    /** Queries the settings of Apache's server. Unlike {@link #settings}, it preserves the backslashes in paths. */
+    public CompletableFuture<SortedMap<String, String>> apacheSettings() {
+        return peer().query(RemotingCommand.request(RequestCode.GET_NAMESRV_CONFIG, Map.of()))
+                .thenApply(response -> SettingsComparator.parseApacheSettings(
+                        new String(response.bodyBytes(), StandardCharsets.UTF_8)));
     }
 
     /** Restores or removes the write permission of a broker and returns the number of changed topics. */

@@ -7,13 +7,16 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the name server settings that affect the responses to clients and brokers. */
-final class SettingsComparator {
+public final class SettingsComparator {
     static final String ORDER_MESSAGES = ConfigKeys.ORDER_MESSAGE_ENABLE.name();
     static final String ACTING_MASTER = ConfigKeys.SUPPORT_ACTING_MASTER.name();
     static final String ROUTE_ORDER = ConfigKeys.ROUTE_ORDER.name();
@@ -44,6 +47,37 @@ final class SettingsComparator {
 
     private SettingsComparator() {}
 
+    /**
+     * Parses the response of Apache's server to a query for its settings. That server does not escape values, and repeats
+     * the unknown keys of its file. The result omits the compared settings that only namesrv has.
+     */
+    static SortedMap<String, String> parseApacheSettings(String body) {
+        SortedMap<String, String> settings = new TreeMap<>();
+        Stream.of(body.split("\n", -1))
+                .map(line -> line.split("=", 2))
+                .filter(entry -> entry.length == 2 && !OWN_SETTINGS.contains(entry[0]))
+                .forEach(entry -> settings.put(entry[0], entry[1]));
+        // 4.x repeats the settings of 5.x as they are written in its file.
+        APACHE_DEFAULTS
+                .keySet()
+                .forEach(key -> settings.computeIfPresent(
+                        key, (name, text) -> String.valueOf(Boolean.parseBoolean(text.strip()))));
+        return settings;
+    }
+
+    /** Returns the compared settings of a server for which its replacement has another value. */
+    public static SortedMap<String, String> lostValues(Map<String, String> config, UnaryOperator<String> replacement) {
+        SortedMap<String, String> lost = new TreeMap<>();
+        COMPARED.forEach(key -> valueOf(config, key)
+                .filter(value -> !value.equals(replacement.apply(key)))
+                .ifPresent(value -> lost.put(key, value)));
+        return lost;
+    }
+
+    private static Optional<String> valueOf(Map<String, String> config, String key) {
+        return Optional.ofNullable(config.containsKey(key) ? config.get(key) : APACHE_DEFAULTS.get(key));
+    }
+
     /** Returns the addresses of the servers that run this implementation, judging by their settings. */
     static Set<String> ownServers(Map<String, SortedMap<String, String>> configs) {
         return configs.entrySet().stream()
@@ -61,12 +95,7 @@ final class SettingsComparator {
         SortedMap<String, Difference> differences = new TreeMap<>();
         COMPARED.forEach(key -> {
             Map<String, String> values = new LinkedHashMap<>();
-            configs.forEach((server, config) -> {
-                String value = config.containsKey(key) ? config.get(key) : APACHE_DEFAULTS.get(key);
-                if (value != null) {
-                    values.put(server, value);
-                }
-            });
+            configs.forEach((server, config) -> valueOf(config, key).ifPresent(value -> values.put(server, value)));
             Difference.ifDifferent(DifferenceKind.SETTING, key, values)
                     .ifPresent(difference -> differences.put(key, difference));
         });

@@ -7,6 +7,7 @@ import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.startup.PlannedCapacity;
 import io.namesrv.server.startup.PreflightCheck;
 import io.namesrv.server.startup.PreflightCheck.Report;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -17,10 +18,18 @@ public final class CheckConfigCommand extends ConfiguredCommand {
     @Option(names = "--json", description = "print the findings as JSON")
     private boolean json;
 
+    @Option(
+            names = "--migration",
+            description =
+                    "also report what namesrv would lose if it replaced the name server that now runs on listenPort of this machine")
+    private boolean migration;
+
     @Override
     public Integer call() {
-        Report report = PreflightCheck.check(
-                cliContext.properties(), cliContext.environment(), Optional.ofNullable(configFile));
+        Optional<Path> file = Optional.ofNullable(configFile);
+        Report report = migration
+                ? PreflightCheck.checkMigration(cliContext.properties(), cliContext.environment(), file)
+                : PreflightCheck.check(cliContext.properties(), cliContext.environment(), file);
         List<Finding> findings = report.findings();
         boolean valid = PreflightCheck.errors(findings).isEmpty();
         if (json) {

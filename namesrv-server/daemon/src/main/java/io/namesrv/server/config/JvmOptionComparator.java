@@ -1,0 +1,105 @@
+package io.namesrv.server.config;
+
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.server.file.FileOperations;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the JVM options for TLS and the protocol that a running server has, and that this process lacks. */
+public final class JvmOptionComparator {
+    private static final ConfigKey<String> SERIALIZE_TYPE =
+            new ConfigKey<>("rocketmq.serialize.type", ValueType.TEXT, "JSON");
+
+    private final Map<String, String> old;
+    private final Path oldDirectory;
+    private final PathVariables oldVariables;
+
+    /** Creates a comparator for the system properties, the environment and the working directory of the old server. */
+    public JvmOptionComparator(Map<String, String> properties, Map<String, String> environment, Path directory) {
+        this.old = withSerializeType(properties, environment);
+        this.oldDirectory = directory;
+        this.oldVariables = new PathVariables(properties, environment);
+    }
+
+    public boolean oldServerEnforcesTls() {
+        return normalize(TlsKeys.MODE, old.getOrDefault(TlsKeys.MODE.name(), ""), oldVariables)
+                .filter(TlsMode.ENFORCING.name()::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    /** Returns a message with the repair for each option whose value this process would lose. */
+    public List<String> compare(Map<String, String> properties, Map<String, String> environment, NamesrvConfig config) {
+        Map<String, String> ours = withSerializeType(properties, environment);
+        PathVariables variables = new PathVariables(properties, environment);
+        List<ConfigKey<?>> keys = new ArrayList<>(TlsKeys.ALL);
+        keys.add(SERIALIZE_TYPE);
+        ConfigKeys.ALL.stream()
+                .filter(key -> key.defaultProperty().isPresent() && !key.equals(ConfigKeys.ROCKETMQ_HOME))
+                .forEach(keys::add);
+
+        List<String> messages = new ArrayList<>();
+        for (ConfigKey<?> key : keys) {
+            String name = key.defaultProperty().orElse(key.name());
+            String oldText = old.getOrDefault(name, "");
+            if (oldText.isBlank()) {
+                continue;
+            }
+            String fallback = key.defaultProperty().isPresent() ? config.text(key) : key.defaultText();
+            String ourValue =
+                    normalize(key, ours.getOrDefault(name, fallback), variables).orElse("");
+            Optional<String> oldValue = normalize(key, oldText, oldVariables).map(value -> fullPath(key, value));
+            if (oldValue.isEmpty() && !ours.containsKey(name)) {
+                messages.add(name + ": the old server has " + shown(key, oldText)
+                        + ", which namesrv does not accept; set -D" + name + " in JAVA_OPT to a valid value");
+            } else if (oldValue.isPresent() && !losesNothing(key, oldValue.get(), ourValue)) {
+                messages.add(name + ": the old server has " + shown(key, oldValue.get()) + ", but namesrv has "
+                        + (key.isSecret() && !ourValue.isEmpty() ? "another value" : shown(key, ourValue))
+                        + "; set this option in JAVA_OPT: -D" + name + "=" + shown(key, oldValue.get()));
+            }
+        }
+        return messages;
+    }
+
+    private boolean losesNothing(ConfigKey<?> key, String oldValue, String ourValue) {
+        if (key.type().isPath()) {
+            // A relative path leads to another file if the server starts in another directory than this command.
+            return Path.of(ourValue).isAbsolute() && FileOperations.isSameFile(Path.of(oldValue), Path.of(ourValue));
+        }
+        // Unlike Apache's server, namesrv needs tls.enable=true to reach peers that enforce TLS.
+        return oldValue.equals(ourValue)
+                || (key.equals(TlsKeys.ENABLE) && Boolean.parseBoolean(ourValue) && oldServerEnforcesTls());
+    }
+
+    private String fullPath(ConfigKey<?> key, String value) {
+        return key.type().isPath()
+                ? FileOperations.resolve(oldDirectory, Path.of(value)).toString()
+                : value;
+    }
+
+    private static String shown(ConfigKey<?> key, String value) {
+        if (value.isEmpty()) {
+            return "no value";
+        }
+        return key.isSecret() ? ConfigKey.SECRET_PLACEHOLDER : value;
+    }
+
+    /** Returns the value as namesrv reads it; empty if it is invalid. */
+    private static Optional<String> normalize(ConfigKey<?> key, String text, PathVariables variables) {
+        try {
+            return Optional.of(key.normalize(text, variables::resolve));
+        } catch (ConfigException ignored) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> withSerializeType(
+            Map<String, String> properties, Map<String, String> environment) {
+        Map<String, String> options = new HashMap<>(properties);
+        options.computeIfAbsent(SERIALIZE_TYPE.name(), name -> environment.get("ROCKETMQ_SERIALIZE_TYPE"));
+        return options;
+    }
+}

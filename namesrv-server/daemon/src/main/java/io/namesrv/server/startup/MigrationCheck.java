@@ -1,0 +1,184 @@
+package io.namesrv.server.startup;
+
+import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.server.client.ServerDescription;
+import io.namesrv.server.config.ConfigFormatter;
+import io.namesrv.server.config.ConfigKeys;
+import io.namesrv.server.config.JvmOptionComparator;
+import io.namesrv.server.config.LoadedConfig;
+import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.file.AtomicFile.BadContentException;
+import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.peer.compare.CompareOptions;
+import io.namesrv.server.peer.compare.ProbeFailure;
+import io.namesrv.server.peer.compare.ServerProbe;
+import io.namesrv.server.peer.compare.SettingsComparator;
+import io.namesrv.server.protocol.KnownNamespaces;
+import io.namesrv.server.request.access.ToolsCredentialsFile;
+import io.namesrv.server.route.kv.KVConfigFile;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Compares the settings with the old server, the name server that runs on {@code listenPort} of this machine. Reports
+ * what namesrv would lose if it replaced that server, and what cannot be checked. Changes no file and no server.
+ */
+final class MigrationCheck {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final String KV_PATH = ConfigKeys.KV_CONFIG_PATH.name();
+    private static final String SAVE_AGAIN =
+            "make sure that the old server can write this file, and save any setting again with mqadmin updateKvConfig";
+
+    private final LoadedConfig loaded;
+    private final NamesrvConfig config;
+    private final String address;
+    private final Consumer<String> errors;
+
+    MigrationCheck(LoadedConfig loaded, Consumer<String> errors) {
+        this.loaded = loaded;
+        this.config = loaded.config();
+        this.address = HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT));
+        this.errors = errors;
+    }
+
+    /** Runs the comparison, and returns the process of the old server if it is visible. */
+    Optional<ProcessHandle> run(Map<String, String> properties, Map<String, String> environment, TlsOptions tls) {
+        Optional<ProcessHandle> process = Optional.empty();
+        try {
+            ServerProcess old = ServerProcess.listeningOn(address, ProcessHandle.allProcesses());
+            process = Optional.of(old.handle());
+            var options = new JvmOptionComparator(old.properties(), old.environment(), old.directory());
+            options.compare(properties, environment, config).forEach(errors);
+            Optional<SslContext> context = options.oldServerEnforcesTls()
+                    ? Optional.of(ReloadingSslContexts.newClientContext(tls))
+                    : Optional.empty();
+            query(old, context);
+        } catch (IOException | IllegalArgumentException e) {
+            errors.accept("cannot compare with the old server: " + e.getMessage());
+        }
+        return process;
+    }
+
+    private void query(ServerProcess old, Optional<SslContext> tls) throws IOException {
+        Path home = config.get(ConfigKeys.ROCKETMQ_HOME);
+        CompareOptions options = CompareOptions.of(1, TIMEOUT, ToolsCredentialsFile.ofHome(home));
+        try (ServerProbe server =
+                ServerProbe.of(List.of(address), 1, options, () -> tls).get(0)) {
+            SortedMap<String, String> settings = server.apacheSettings().join();
+            Optional<ServerDescription> namesrv = server.description().join();
+            if (namesrv.isPresent()) {
+                settings = server.settings().join();
+            }
+            compareSettings(settings, old.file(settings.getOrDefault(ConfigKeys.CONFIG_STORE_PATH.name(), "")));
+            String path = settings.get(KV_PATH);
+            if (path == null) {
+                throw new IOException(address + " reports no " + KV_PATH + "; set listenPort to a name server's port");
+            }
+            compareKeyValues(
+                    server,
+                    namesrv.<Collection<String>>map(ServerDescription::namespaces)
+                            .orElse(KnownNamespaces.OF_APACHE),
+                    old.file(path));
+        } catch (CompletionException e) {
+            ProbeFailure failure = ProbeFailure.of(e);
+            throw new IOException(address + ": " + failure.summary() + "; " + remedy(failure, tls.isPresent()), e);
+        }
+    }
+
+    private String remedy(ProbeFailure failure, boolean tls) {
+        if (!failure.isTimeout()) {
+            return "if it restricts access, put an account with READ and ADMIN into "
+                    + config.get(ConfigKeys.ROCKETMQ_HOME).resolve("conf/tools.yml")
+                    + ", and allow this machine in its adminAllowCidrs";
+        }
+        return tls
+                ? "it enforces TLS, so namesrv needs its TLS options, and for a client certificate also"
+                        + " tls.client.keyPath and tls.client.certPath"
+                : "check that it is a name server and is not suspended";
+    }
+
+    private void compareSettings(SortedMap<String, String> oldSettings, Path oldFile) {
+        boolean otherFile = Files.isRegularFile(oldFile)
+                && Stream.concat(loaded.file().stream(), Stream.of(config.get(ConfigKeys.CONFIG_STORE_PATH)))
+                        .noneMatch(file -> FileOperations.isSameFile(file, oldFile));
+        ConfigFormatter ours = loaded.configValues();
+        SettingsComparator.lostValues(oldSettings, ours::displayValue)
+                .forEach((key, value) -> errors.accept(key + ": the old server has " + value + ", but namesrv has "
+                        + ours.displayValue(key) + " (" + ours.source(key) + "); "
+                        + (otherFile ? "use the old server's file " + oldFile + ", or " : "")
+                        + "set " + key + "=" + value));
+    }
+
+    /**
+     * Compares the file of namesrv with the old server's memory, because Apache's server does not report a failure to
+     * save. That server cannot list its namespaces, so their names also come from the files.
+     */
+    private void compareKeyValues(ServerProbe server, Collection<String> known, Path oldFile) throws IOException {
+        Path ourFile = config.get(ConfigKeys.KV_CONFIG_PATH);
+        Map<String, Map<String, String>> saved = read(oldFile, SAVE_AGAIN);
+        Map<String, Map<String, String>> ours = read(ourFile, "move it away");
+        Set<String> namespaces = new TreeSet<>(known);
+        namespaces.addAll(saved.keySet());
+        namespaces.addAll(ours.keySet());
+        Map<String, Map<String, String>> served = new HashMap<>();
+        namespaces.forEach(name -> served.put(name, server.keyValues(name).join()));
+        served.values().removeIf(Map::isEmpty);
+
+        // A relative path leads to another file if the server starts in another directory than this command.
+        if (served.equals(ours) && (ourFile.isAbsolute() || served.isEmpty())) {
+            return;
+        }
+        if (!served.equals(saved)) {
+            errors.accept(KV_PATH + ": the old server's key/value settings differ from its file " + oldFile + "; "
+                    + SAVE_AGAIN);
+            return;
+        }
+        String difference = served.isEmpty()
+                ? "the old server has no key/value settings, but namesrv would load those in " + ourFile
+                : "the old server's key/value settings are in " + oldFile + ", but namesrv " + describe(ourFile, ours);
+        String otherRepair = served.isEmpty()
+                ? "move that file away"
+                : "namesrv cannot use the old server's path, so copy its file, and set " + KV_PATH
+                        + " to the full path of the copy";
+        errors.accept(KV_PATH + ": " + difference + " (" + loaded.configValues().source(KV_PATH) + "); "
+                + ConfigFormatter.line(ConfigKeys.KV_CONFIG_PATH, oldFile)
+                        .map(line -> "set " + line)
+                        .orElse(otherRepair));
+    }
+
+    private static String describe(Path file, Map<String, Map<String, String>> content) {
+        if (!file.isAbsolute()) {
+            return "has the relative path " + file;
+        }
+        return (content.isEmpty() ? "would find none in " : "would load other ones from ") + file;
+    }
+
+    /** Returns the namespaces that have keys. A missing file has none. */
+    private static Map<String, Map<String, String>> read(Path file, String remedyOfDamage) throws IOException {
+        try {
+            Map<String, Map<String, String>> table = new HashMap<>(new KVConfigFile(file).check());
+            table.values().removeIf(Map::isEmpty);
+            return table;
+        } catch (BadContentException e) {
+            throw new IOException(file + " is corrupt: " + e.getMessage() + "; " + remedyOfDamage, e);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + "; make it readable, and run this command as the server's user", e);
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package io.namesrv.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.namesrv.core.testing.NeedsPosix;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class JvmOptionComparatorTest {
+    private static final String MODE = "tls.server.mode";
+    private static final String FILE = "tls.config.file";
+    private static final String PASSWORD = "tls.server.keyPassword";
+    private static final String FRAME_LENGTH = "com.rocketmq.remoting.frameMaxLength";
+
+    @TempDir
+    private Path directory;
+
+    private List<String> compare(Map<String, String> old, Map<String, String> ours, String... settings) {
+        return new JvmOptionComparator(old, Map.of(), directory.resolve("bin"))
+                .compare(ours, Map.of(), TestConfig.of(settings));
+    }
+
+    @Test
+    void missing_and_different_options_are_reported_with_the_option_to_set() {
+        Map<String, String> old = Map.of(MODE, "enforcing", FRAME_LENGTH, "33554432");
+
+        assertThat(compare(old, Map.of(MODE, "disabled")))
+                .containsExactly(
+                        "tls.server.mode: the old server has enforcing, but namesrv has disabled; set this option in JAVA_OPT: -Dtls.server.mode=enforcing",
+                        FRAME_LENGTH
+                                + ": the old server has 33554432, but namesrv has 16777216; set this option in JAVA_OPT: -D"
+                                + FRAME_LENGTH + "=33554432");
+        assertThat(compare(old, old)).isEmpty();
+    }
+
+    @Test
+    void options_that_lose_nothing_are_not_reported() {
+        Map<String, String> old = Map.of(
+                MODE,
+                "permissive",
+                "tls.test.mode.enable",
+                "TRUE",
+                FRAME_LENGTH,
+                "33554432",
+                "user.home",
+                "/data",
+                "rocketmq.home.dir",
+                "/opt/rocketmq",
+                "tls.unknown",
+                "1",
+                "com.rocketmq.remoting.clientAsyncSemaphoreValue",
+                "1");
+
+        assertThat(compare(old, Map.of("rocketmq.serialize.type", "ROCKETMQ"), "frameMaxLength=33554432"))
+                .isEmpty();
+    }
+
+    @Test
+    void passwords_are_compared_but_not_shown() {
+        Map<String, String> old = Map.of(PASSWORD, "first");
+        String repair = "; set this option in JAVA_OPT: -Dtls.server.keyPassword=***";
+
+        assertThat(compare(old, Map.of()))
+                .containsExactly(PASSWORD + ": the old server has ***, but namesrv has no value" + repair);
+        assertThat(compare(old, Map.of(PASSWORD, "second")))
+                .containsExactly(PASSWORD + ": the old server has ***, but namesrv has another value" + repair);
+        assertThat(compare(old, old)).isEmpty();
+    }
+
+    @Test
+    @NeedsPosix
+    void paths_are_equal_if_they_lead_to_the_same_file_from_any_directory() throws Exception {
+        Files.createDirectory(directory.resolve("bin"));
+        Path file = Files.createFile(directory.resolve("tls.properties"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), file);
+        Path copy = Files.copy(file, directory.resolve("copy"));
+        Path relative = Path.of("").toAbsolutePath().relativize(file);
+        Map<String, String> old = Map.of(FILE, "../tls.properties");
+
+        assertThat(compare(old, Map.of(FILE, link.toString()))).isEmpty();
+        for (Path other : List.of(copy, relative)) {
+            assertThat(compare(old, Map.of(FILE, other.toString())))
+                    .containsExactly(FILE + ": the old server has " + file + ", but namesrv has " + other
+                            + "; set this option in JAVA_OPT: -D" + FILE + "=" + file);
+        }
+    }
+
+    @Test
+    void invalid_value_of_the_old_server_is_reported_until_namesrv_has_its_own() {
+        Map<String, String> old = Map.of(MODE, "enforce");
+
+        assertThat(compare(old, Map.of()))
+                .containsExactly(
+                        "tls.server.mode: the old server has enforce, which namesrv does not accept; set -Dtls.server.mode in JAVA_OPT to a valid value");
+        assertThat(compare(old, Map.of(MODE, "permissive"))).isEmpty();
+    }
+
+    @Test
+    void namesrv_may_enable_tls_for_its_peers_only_if_the_old_server_enforces_it() {
+        assertThat(compare(
+                        Map.of(MODE, "enforcing", "tls.enable", "false"),
+                        Map.of(MODE, "enforcing", "tls.enable", "true")))
+                .isEmpty();
+        assertThat(compare(Map.of("tls.enable", "false"), Map.of("tls.enable", "true")))
+                .singleElement()
+                .asString()
+                .endsWith(" -Dtls.enable=false");
+    }
+
+    @Test
+    void serialize_type_can_come_from_the_environment() {
+        Map<String, String> environment = Map.of("ROCKETMQ_SERIALIZE_TYPE", "ROCKETMQ");
+        var comparator = new JvmOptionComparator(Map.of(), environment, directory);
+
+        assertThat(comparator.compare(Map.of(), Map.of(), TestConfig.of()))
+                .singleElement()
+                .asString()
+                .endsWith(" -Drocketmq.serialize.type=ROCKETMQ");
+        assertThat(comparator.compare(Map.of(), environment, TestConfig.of())).isEmpty();
+    }
+}
