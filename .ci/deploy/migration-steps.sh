@@ -104,28 +104,35 @@ install_machine() {
     echo orderMessageEnable=true | install -o "$1" -m 644 /dev/stdin /etc/rocketmq/namesrv.properties
     as_operator "$(unpack_commands; manual install.md 'Build and unpack' 3)"
     # With the optimizing compiler, the JVM can crash under qemu.
-    manual migrate.md '2. Create a start script' 1 |
-        sed "s/17-openjdk/&-amd64/; s/;ns2:9876;ns3:9876//; s/rocketmq-namesrv/$2/; s/^JVM_OPTIONS=\"/&-XX:TieredStopAtLevel=1/" |
+    manual migrate.md '2. Create a start script' 2 |
+        sed "s/17-openjdk/&-amd64/; s/;ns2:9876;ns3:9876//; s/rocketmq-namesrv/$2/; s/^ACCOUNT=rocketmq/ACCOUNT=$1/
+            s/^JVM_OPTIONS=\"/&-XX:TieredStopAtLevel=1/" |
         install -o "$1" -m 644 /dev/stdin /etc/rocketmq/namesrv.env
     printf '%s\n' '[Unit]' "${@:3}" '[Service]' 'ExecStart=/opt/rocketmq/bin/mqbroker -n 10.2.0.1:9876' \
         '[Install]' WantedBy=multi-user.target >$units/rocketmq-broker.service
 }
 
 # Waits for Apache's server, and follows the steps before the switch. MigrateDocFieldTest runs the last block of step 3, because
-# the requests of check-config and mqadmin time out in the emulation, and compare needs a second server.
+# the requests of mqadmin time out in the emulation, and compare needs a second server.
 prepare() {
     await prints :10911 route $server
     broker_pid >/root/broker-pid
     change_order broker-a:4
     # shellcheck disable=SC2016 # the manual's shell expands the variable
     prints "CGroup: .*/$(follow 'echo "$UNIT"')" migrate '1. Find what starts the server' 1
-    follow "$(
-        manual migrate.md '2. Create a start script' 2
-        manual migrate.md '2. Create a start script' 3
-        echo "${1-}"
-        manual migrate.md '3. Check the settings' 1
-    )" | tee /root/prepared
-    grep '^ok: both servers use ' /root/prepared
+    prints NamesrvStartup migrate '2. Create a start script' 1
+    migrate '2. Create a start script' 3
+    follow "${1:-:}"
+    manual_inline migrate.md '3. Check the settings' comparePeers= | sed 's/;.*//' >>/etc/rocketmq/namesrv.properties
+    repair_settings
+    prints '^ok' migrate '3. Check the settings' 1
+}
+
+# Applies the repairs that the check of step 3 prints. It always names the stand-in's TLS mode.
+repair_settings() {
+    fails migrate '3. Check the settings' 1 | tee /root/check
+    sed -i "s/^export JAVA_OPT=\"/&$(sed -n 's/.* JAVA_OPT: //p' /root/check | xargs)/" /etc/rocketmq/namesrv.env
+    sed -nE 's/.*[;,] (or )?set ([a-zA-Z]+=)/\2/p' /root/check >>/etc/rocketmq/namesrv.properties
 }
 
 # Does the same after it has started the broker's unit: start_and_prepare [COMMANDS BEFORE STEP 3]

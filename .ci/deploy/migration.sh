@@ -94,8 +94,8 @@ END
     serves_after_kill namesrv namesrv
 }
 
-step_2_fails_for_another_user_than_the_servers() {
-    prints 'this user runs no name server' bash -c "$(manual migrate.md '2. Create a start script' 2)"
+step_3_fails_for_another_user_than_the_servers() {
+    prints "run this command as the server's user" as_operator "cd /etc/rocketmq; . ./namesrv.env; $(manual migrate.md '3. Check the settings' 1)"
 }
 
 unit_with_our_name_survives_an_upgrade_and_the_production_setup() {
@@ -202,7 +202,7 @@ case $(wc -l </var/lib/migration-boots) in
     3) check migration reboot_starts_only_the_production_setup way_back_restores_the_old_unit ;;
     4)
         check migration reboot_starts_apaches_server forking_unit_with_hooks_our_name_and_java_8_runs_namesrv \
-            step_2_fails_for_another_user_than_the_servers \
+            step_3_fails_for_another_user_than_the_servers \
             unit_with_our_name_survives_an_upgrade_and_the_production_setup supervisord_runs_and_upgrades_namesrv
         ;;
     5)

@@ -24,12 +24,11 @@ import io.namesrv.system.peers.RawQuery;
 import io.namesrv.system.peers.Traffic;
 import io.namesrv.system.support.Distribution;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -58,9 +58,6 @@ final class MigrateDocFieldTest {
     private static final String START_SCRIPT = "2. Create a start script";
     private static final String SETTINGS = "3. Check the settings";
     private static final String UPGRADE = "With your own unit or script";
-    private static final String SAME_FILE = "\nok: both servers use ";
-    private static final String NO_FILE = "\nok: the server has no key/value file\n";
-    private static final String PROBLEM = "\nPROBLEM: the old server reports ";
     private static final String START_APACHE = "cd \"$THEIRS/bin\"; nohup sh mqnamesrv -c \"$FILE\" >/dev/null 2>&1 &";
 
     /** The commands with which the manual of 1.5.3 has created the start script. */
@@ -76,8 +73,28 @@ final class MigrateDocFieldTest {
             chmod +x "$NS"
             """;
 
+    /** The commands with which the manuals of 1.5.4 and 1.5.5 have completed the variables and created the start script. */
+    private static final String START_SCRIPT_OF_1_5_5 = """
+            PID=$(pgrep -n -u "$(id -un)" -f 'namesrv[.]NamesrvStartup')
+            grep -q '^NS=' namesrv.env || cat >> namesrv.env <<END
+            # Copied from the process ${PID:?}:
+            ACCOUNT=$(id -un)
+            NS=$PWD/namesrv.sh
+            export JAVA_OPT="$(ps -ww -o args= -p "$PID" | tr ' ' '\\n' |
+                grep -E '^-D(tls|user.home|com.rocketmq|rocketmq.serialize)' | xargs) \\${TLS:+-Dtls.enable=true}"
+            END
+            cat > namesrv.sh <<END
+            #!/bin/sh
+            . "$PWD/namesrv.env"
+            unset ROCKETMQ_HOME
+            export JAVA_HOME="\\$JDK" JAVA_OPT_EXT="\\$JVM_OPTIONS"
+            exec "\\$OURS/bin/mqnamesrv" "\\$@" -c "\\$FILE"
+            END
+            chmod +x namesrv.sh
+            """;
+
     /** A variable whose value the reader must adapt. Only these variables have a comment. */
-    private static final Pattern VARIABLE = Pattern.compile("^(\\w+)=.* # .*$", Pattern.MULTILINE);
+    private static final Pattern VARIABLE = Pattern.compile("(?:^|(?<=^export ))(\\w+)=.* # .*$", Pattern.MULTILINE);
 
     /**
      * Replaces the programs that affect the whole machine. {@code pgrep} finds only the processes of this test, and
@@ -85,7 +102,10 @@ final class MigrateDocFieldTest {
      */
     private static final String STAND_INS = """
             sudo() { [ "$1" != -u ] || shift 2; "$@"; }
-            pgrep() { [ "$1" != -n ] || shift; command pgrep -a "$@" | grep -F "$FILE" | grep -o '^[0-9]*'; }
+            pgrep() {
+                [ "$1" != -n ] || shift
+                command pgrep -a "$@" | grep -F "$CONFIGURATION" | if [ "$1" = -af ]; then cat; else grep -o '^[0-9]*'; fi
+            }
             systemctl() { [ "$1" != enable ] || eval "$(sed -n 's/^ExecStart=//p' "$3.service") &"; }
             """;
 
@@ -96,7 +116,7 @@ final class MigrateDocFieldTest {
     private final Map<String, String> values = new HashMap<>();
     private final int controllerPort = FreePorts.forServer();
     private final BrokerSetup broker = Clusters.master("field-a").with("registerNameServerPeriod", "10000");
-    private final List<String> launcher = new ArrayList<>();
+    private String shell = "dash";
     private NamesrvHome home;
     private int sections;
 
@@ -173,12 +193,52 @@ final class MigrateDocFieldTest {
                 "-Downer=operator",
                 "CONTROLLER",
                 "127.0.0.1:" + controllerPort));
+        values.put("NS", home.path().resolve("namesrv.sh").toString());
+        values.put("ACCOUNT", System.getProperty("user.name"));
+        values.put("JAVA_OPT", "-Duser.home=" + home.path());
         values.put("TLS", "");
+        if (tlsOptions.length > 0) {
+            values.put("TLS", inlineCommand("migrate.md", "With TLS", "TLS=").substring("TLS=".length()));
+            addOption(inlineCommand("migrate.md", "With TLS", "-Dtls.enable"));
+        }
+        saveVariables();
+    }
 
+    private void addOption(String option) {
+        values.put("JAVA_OPT", values.get("JAVA_OPT") + " " + option);
+    }
+
+    private void saveVariables() throws IOException {
         Files.writeString(
-                home.path().resolve("namesrv.env"),
-                withValues(blocks("migrate.md", START_SCRIPT).get(0))
-                        + (tlsOptions.length > 0 ? inlineCommand("migrate.md", "With TLS", "TLS=") + "\n" : ""));
+                variablesFile(), withValues(blocks("migrate.md", START_SCRIPT).get(1)));
+    }
+
+    private Path variablesFile() {
+        return home.path().resolve("namesrv.env");
+    }
+
+    /**
+     * Follows step 2 and the first half of step 3, and applies the repairs that the check prints. Returns the output of step 2
+     * and of the first check.
+     */
+    private String prepare() throws Exception {
+        String output = run(startScript());
+        String peers =
+                inlineCommand("migrate.md", SETTINGS, "comparePeers=").replaceFirst("=.*", "=" + values.get("LIST"));
+        Files.writeString(home.settings(), peers + "\n", StandardOpenOption.APPEND);
+        output += run(check().strip() + " || [ $? = 65 ]");
+        for (String line :
+                output.lines().filter(text -> text.startsWith("error: ")).toList()) {
+            String repair = line.substring(line.lastIndexOf(' ') + 1);
+            if (repair.startsWith("-D")) {
+                addOption(repair);
+            } else {
+                Files.writeString(home.settings(), repair + "\n", StandardOpenOption.APPEND);
+            }
+        }
+        saveVariables();
+        assertThat(run(check())).containsPattern("\nok(: no errors)?\n$");
+        return output;
     }
 
     @AfterEach
@@ -193,20 +253,18 @@ final class MigrateDocFieldTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void name_server_is_replaced_upgraded_and_restored(boolean hasKeyValueFile) throws Exception {
+    @CsvSource({"bash, true", "dash, false"})
+    void name_server_is_replaced_upgraded_and_restored(String readersShell, boolean hasKeyValueFile) throws Exception {
+        shell = readersShell;
         ApachePeers clients = startCluster();
         if (hasKeyValueFile) {
             saveOrderConfiguration(clients.namesrvAddresses());
         }
 
-        assertThat(run(preparation()))
-                .containsPattern("(?m)^namesrv \\d+\\.\\d+")
-                .contains("\n-c " + home.settings() + "\n", hasKeyValueFile ? SAME_FILE : NO_FILE)
-                .doesNotContain("No such file");
-        assertThat(run(checks()))
-                .contains("warning: listenPort: cannot listen on", "ok: no errors", "equal: ")
-                .containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
+        assertThat(prepare())
+                .contains(" -c " + home.settings() + "\n")
+                .doesNotContain("No such file", "error: kvConfigPath");
+        assertThat(run(checks())).contains("equal: ").containsPattern("(?m)^[1-9]\\d*$(?s:.*)^[1-9]\\d*$");
         assertThat(run(replacement()))
                 .contains("\nready\n", "equal: ", "brokers      1 (ALIVE 1)")
                 .doesNotContain("cannot reach");
@@ -222,71 +280,50 @@ final class MigrateDocFieldTest {
         assertThat(serverCommandLines()).singleElement().asString().doesNotContain("io.namesrv.server");
     }
 
-    @Test
-    void order_configuration_at_a_relative_path_survives_a_start_in_another_directory() throws Exception {
-        home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
+    @ParameterizedTest
+    @CsvSource({"bash, ../conf/kvConfig.json", "dash, D:\\data\\kvConfig.json"})
+    void order_configuration_at_a_relative_path_survives_a_start_in_another_directory(String readersShell, String path)
+            throws Exception {
+        shell = readersShell;
+        home.changeSetting("kvConfigPath", path);
         saveOrderConfigurationWithoutPeers();
 
-        assertThat(run(preparation())).contains(SAME_FILE);
+        assertThat(prepare()).contains("error: kvConfigPath: ");
         run(switchByHand());
 
         assertOrderConfiguration(home.port());
     }
 
     @Test
-    void variable_in_the_path_of_the_order_configuration_fails_the_check_until_the_file_is_copied() throws Exception {
-        home.changeSetting("kvConfigPath", "${user.home}/namesrv/kvConfig.json");
-        saveOrderConfigurationWithoutPeers();
-
-        assertThat(run(preparation() + "cp \"$KV\" copy.json"))
-                .contains(PROBLEM, "/bin/${user.home}/namesrv/kvConfig.json, and namesrv uses ");
-        assertThat(home.path().resolve("copy.json")).exists();
-        home.changeSetting("kvConfigPath", home.path().resolve("copy.json").toString());
-        assertThat(run(section("migrate.md", "If the key/value check fails"))).contains("/copy.json\n");
-        run(switchByHand());
-
-        assertOrderConfiguration(home.port());
-    }
-
-    @Test
-    void missing_file_at_a_relative_path_passes_the_check_unless_namesrv_would_load_another_file() throws Exception {
-        home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
+    void mistyped_file_fails_the_check_and_is_not_created() throws Exception {
         startSingleServer();
+        Path mistyped = home.path().resolve("namesrv.propertys");
+        values.put("FILE", mistyped.toString());
+        saveVariables();
 
-        assertThat(run(preparation())).endsWith(NO_FILE);
-
-        Path outdated = Files.createFile(directory.resolve("outdated.json"));
-        home.changeSetting("kvConfigPath", outdated.toString());
-        assertThat(run(preparation())).contains(PROBLEM);
-    }
-
-    /** Depending on the locale, mqadmin prints question marks or other characters. */
-    @Test
-    void order_configuration_at_a_garbled_path_fails_the_check() throws Exception {
-        Files.writeString(home.settings(), "kvConfigPath=../\\u914d\\u7f6e/kvConfig.json\n", StandardOpenOption.APPEND);
-        saveOrderConfigurationWithoutPeers();
-
-        for (String locale : List.of("C", "C.UTF-8")) {
-            assertThat(run("export LC_ALL=" + locale + "\n" + preparation())).contains(PROBLEM);
-        }
+        assertThat(run(startScript() + "! " + check()))
+                .endsWith("error: cannot read settings from " + mistyped + ": no such file\n");
+        assertThat(mistyped).doesNotExist();
     }
 
     @Test
-    void read_only_file_stays_unchanged_and_its_relative_path_fails_the_check() throws Exception {
+    void relative_file_is_found_from_any_directory() throws Exception {
+        startSingleServer();
+        values.put("FILE", "../namesrv/namesrv.properties");
+        prepare();
+
+        assertThat(run("cd /\n" + check())).containsPattern("\nok(: no errors)?\n$");
+    }
+
+    @Test
+    void commands_leave_a_file_in_utf_16_unchanged() throws Exception {
         home.changeSetting("kvConfigPath", "../conf/kvConfig.json");
-        String original = Files.readString(home.settings());
-        Files.setPosixFilePermissions(home.settings(), PosixFilePermissions.fromString("r--r--r--"));
-        if (Files.isWritable(home.settings())) {
-            // Without this capability, the permissions also apply to root.
-            launcher.addAll(List.of("setpriv", "--bounding-set=-dac_override", "--inh-caps=-dac_override"));
-        }
         saveOrderConfigurationWithoutPeers();
+        byte[] content = Files.readString(home.settings()).getBytes(StandardCharsets.UTF_16);
+        Files.write(home.settings(), content);
 
-        // A reader's shell continues after an error. In the server's directory, the relative path seems to be right.
-        String output = run(startScript() + "set +e; cd \"$THEIRS/bin\"\n" + keyValueCheck() + "true");
-
-        assertThat(home.settings()).hasContent(original);
-        assertThat(output).contains("Permission denied", PROBLEM);
+        assertThat(run(startScript() + "! " + check())).contains("; set kvConfigPath=");
+        assertThat(home.settings()).hasBinaryContent(content);
     }
 
     /** A file that is replaced would belong to the reader, and its links would keep the previous content. */
@@ -297,19 +334,13 @@ final class MigrateDocFieldTest {
         String original = Files.readString(home.settings());
         Path link = Files.createLink(directory.resolve("link.properties"), home.settings());
         Files.writeString(home.path().resolve("namesrv.sh"), "the reader's script");
-        String steps = startScript()
-                + section("migrate-controller.md", "1. Give the controller its own file")
-                + keyValueCheck();
+        String steps = startScript() + section("migrate-controller.md", "1. Give the controller its own file");
 
         run(steps);
         run(steps);
 
         assertThat(Files.isSameFile(link, home.settings())).isTrue();
-        assertThat(link)
-                .content()
-                .contains("enableControllerInNamesrv=false")
-                .containsOnlyOnce("kvConfigPath=")
-                .containsOnlyOnce("comparePeers=");
+        assertThat(link).content().contains("enableControllerInNamesrv=false");
         assertThat(home.path().resolve("namesrv.properties.before-migration")).hasContent(original);
         assertThat(home.path().resolve("namesrv.sh.before-migration")).hasContent("the reader's script");
     }
@@ -318,20 +349,12 @@ final class MigrateDocFieldTest {
     void upgrade_keeps_the_edited_start_script_of_1_5_3() throws Exception {
         startSingleServer();
         Path script = home.path().resolve("namesrv.sh");
-        String options = "export JAVA_OPT='-Duser.home=" + home.path() + "'";
-        values.put("NS", script.toString());
-        values.put("ACCOUNT", System.getProperty("user.name"));
-        String variables = String.join("\n", assignment("NS"), assignment("ACCOUNT"), options, "");
-        run(variables + START_SCRIPT_OF_1_5_3);
+        run(START_SCRIPT_OF_1_5_3);
         String edited = Files.readString(script)
                 .replace("JAVA_OPT_EXT=\"\"", "JAVA_OPT_EXT=-Downer=editor JAVA_HEAP_SIZE=200m");
         Files.writeString(script, edited);
-        run(variables + switchByHand());
+        run(switchByHand());
 
-        Files.writeString(
-                home.path().resolve("namesrv.env"),
-                withValues(section("upgrade.md", "If namesrv.env is missing")).replace("export JAVA_OPT=\"\"", options),
-                StandardOpenOption.APPEND);
         upgradeByHand();
         run(blocks("migrate.md", "5. Verify").get(0));
 
@@ -343,6 +366,38 @@ final class MigrateDocFieldTest {
                         "script=" + BuildPaths.home().toRealPath() + "/bin/mqnamesrv",
                         " -Downer=editor ",
                         " -Xmx200m ");
+    }
+
+    @Test
+    void variables_and_start_script_of_1_5_5_work_for_an_upgrade_and_the_way_back() throws Exception {
+        startCluster();
+        String variables = Files.readString(variablesFile());
+        Files.writeString(variablesFile(), variables.replaceAll("(?m)^(NS|ACCOUNT|export JAVA_OPT)=.*\n", ""));
+        run(START_SCRIPT_OF_1_5_5);
+        run(switchByHand());
+
+        upgradeByHand();
+        run(blocks("migrate.md", "5. Verify").get(0));
+        assertThat(serverCommandLines())
+                .singleElement()
+                .asString()
+                .contains("script=" + BuildPaths.home().toRealPath() + "/bin/mqnamesrv");
+
+        assertThat(run(wayBack())).contains("equal: ");
+        assertThat(serverCommandLines()).singleElement().asString().doesNotContain("io.namesrv.server");
+    }
+
+    @Test
+    void upgrade_names_the_options_that_a_new_start_script_lacks() throws Exception {
+        startSingleServer();
+        prepare();
+        run(switchByHand());
+        values.put("JAVA_OPT", "-Duser.home=" + home.path());
+        saveVariables();
+
+        String check = blocks("upgrade.md", UPGRADE).get(0).strip() + " "
+                + inlineCommand("upgrade.md", "If namesrv.env is missing", "--migration");
+        assertThat(run("! " + check)).contains("JAVA_OPT: -Dtls.server.mode=disabled\n");
     }
 
     /** Upgrades and restarts the server, and asserts that the new version has checked the settings. */
@@ -387,7 +442,7 @@ final class MigrateDocFieldTest {
     @Test
     void production_file_keeps_the_settings_of_apaches_file_but_not_its_paths() throws Exception {
         startCluster();
-        run(preparation());
+        prepare();
         run(switchByHand());
         home.changeSetting("orderMessageEnable", "true");
         home.changeSetting("kvConfigPath", "/home/rocketmq/kvConfig.json");
@@ -442,7 +497,8 @@ final class MigrateDocFieldTest {
         startCluster();
 
         String page = "migrate-controller.md";
-        run(startScript() + section(page, "1. Give the controller its own file") + section("migrate.md", SETTINGS));
+        run(startScript() + section(page, "1. Give the controller its own file"));
+        prepare();
         String start = section(page, "3. Switch both");
         if (!systemd) {
             String byHand = inlineCommand(page, "3. Switch both", "nohup");
@@ -472,7 +528,8 @@ final class MigrateDocFieldTest {
         Clusters.createTopic(clients, broker);
 
         try (Traffic traffic = Traffic.start(clients, "traffic")) {
-            assertThat(runWithTls(preparation(), traffic)).contains("\n-Dtls.server.mode=enforcing\n");
+            assertThat(prepare())
+                    .contains("JAVA_OPT: -Dtls.server.mode=enforcing\n", "JAVA_OPT: -Dtls.config.file=" + file + "\n");
             assertThat(runWithTls(checks(), traffic))
                     .contains("equal: ")
                     .doesNotContain("Exception")
@@ -511,14 +568,10 @@ final class MigrateDocFieldTest {
 
     private static String startScript() throws IOException {
         List<String> blocks = blocks("migrate.md", START_SCRIPT);
-        return blocks.get(1) + blocks.get(2);
+        return blocks.get(0) + blocks.get(2);
     }
 
-    private static String preparation() throws IOException {
-        return startScript() + keyValueCheck();
-    }
-
-    private static String keyValueCheck() throws IOException {
+    private static String check() throws IOException {
         return blocks("migrate.md", SETTINGS).get(0);
     }
 
@@ -559,19 +612,18 @@ final class MigrateDocFieldTest {
      * directory. Returns their output.
      */
     private String run(String commands) throws Exception {
-        String script = STAND_INS + assignment("DIR") + "\n. ./namesrv.env\n"
+        String script = STAND_INS + assignment("DIR") + "\nCONFIGURATION='" + home.settings() + "'\n. ./namesrv.env\n"
                 + withValues(commands.replace("/etc/systemd/system/", ""));
         Path user = home.path();
         Map<String, String> environment = Map.of(
                 "PATH", System.getenv("PATH"),
                 "JAVA_HOME", BuildPaths.jdk().toString(),
                 "JAVA_OPT_EXT", "-Xms64m -Xmx256m -Duser.home=" + user);
-        List<String> command = new ArrayList<>(launcher);
-        command.addAll(List.of("sh", "-eux", "-c", script));
-        try (ChildProcess shell = ChildProcess.start("section-" + ++sections, user, environment, command)) {
-            int exitCode = shell.awaitExit(SECTION_LIMIT);
-            assertThat(exitCode).as(shell.output()).isZero();
-            return shell.output();
+        List<String> command = List.of(shell, "-eux", "-c", script);
+        try (ChildProcess process = ChildProcess.start("section-" + ++sections, user, environment, command)) {
+            int exitCode = process.awaitExit(SECTION_LIMIT);
+            assertThat(exitCode).as(process.output()).isZero();
+            return process.output();
         }
     }
 }
