@@ -162,10 +162,13 @@ final class RegisterBrokerOperation {
      */
     private Optional<RegisterBrokerResult> findIdentityConflict() {
         // A broker that has restarted with the same id and address is the same broker, even in another cluster.
+        // If its provisional entry has decided the cluster of the other members, they may not have stated that cluster.
+        boolean hasDecidedCluster =
+                preceding.isEmpty() && holder != null && holder.isProvisional() && hasSameAddr(holder);
         Stream<BrokerLiveInfo> rivals = members.stream()
                 .filter(member -> member.brokerId() == broker.brokerId()
                         ? !hasSameAddr(member) && broker.hasRole()
-                        : !member.clusterName().equals(statedCluster));
+                        : !hasDecidedCluster && !member.clusterName().equals(statedCluster));
         return Stream.concat(rivals, displacedBrokers.stream())
                 .filter(live -> live.state() == BrokerState.ALIVE)
                 .filter(live -> !registration.table().dataVersion().isNewerThan(live.dataVersion()))

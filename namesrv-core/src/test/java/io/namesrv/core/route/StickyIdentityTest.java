@@ -1,11 +1,15 @@
 package io.namesrv.core.route;
 
+import static io.namesrv.core.route.SampleBrokers.BROKER;
 import static io.namesrv.core.route.SampleBrokers.CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
 import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
 import static io.namesrv.core.route.SampleBrokers.OTHER_BROKER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CLUSTER;
 import static io.namesrv.core.route.SampleBrokers.OTHER_CONNECTION;
+import static io.namesrv.core.route.SampleBrokers.SLAVE_ADDR;
 import static io.namesrv.core.route.SampleBrokers.THIRD_ADDR;
+import static io.namesrv.core.route.SampleBrokers.addrs;
 import static io.namesrv.core.route.SampleBrokers.master;
 import static io.namesrv.core.route.SampleBrokers.slave;
 import static io.namesrv.core.route.SampleBrokers.stateVersion;
@@ -29,8 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that a live broker keeps its identity under {@link BrokerIdentityPolicy#STICKY}. */
 class StickyIdentityTest {
     private final FakeMonotonicClock ticker = new FakeMonotonicClock();
-    private final RouteInfoManager routes =
-            new RouteInfoManager(new PauseAwareClock(ticker), RouteTableLimits.NONE, BrokerIdentityPolicy.STICKY);
+    private RouteInfoManager routes = newTables();
 
     @BeforeEach
     void register_master() {
@@ -41,6 +44,20 @@ class StickyIdentityTest {
     @AfterEach
     void check_invariants() {
         assertThat(RouteInvariants.violations(routes)).isEmpty();
+    }
+
+    private RouteInfoManager newTables() {
+        return new RouteInfoManager(new PauseAwareClock(ticker), RouteTableLimits.NONE, BrokerIdentityPolicy.STICKY);
+    }
+
+    private void restart() {
+        RouteSnapshot snapshot = routes.snapshot();
+        routes = newTables();
+        routes.restore(snapshot, 120_000);
+    }
+
+    private void assertAccepted(RegistrationBuilder claimant) {
+        assertThat(claim(claimant)).isInstanceOf(Registered.class);
     }
 
     private RegisterBrokerResult claim(RegistrationBuilder registration) {
@@ -68,6 +85,65 @@ class StickyIdentityTest {
     void another_cluster_cannot_take_over_the_group() {
         assertRejected(slave().cluster(OTHER_CLUSTER));
         assertRejected(master().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
+    }
+
+    @Test
+    void group_that_has_changed_its_cluster_during_a_restart_moves_although_the_slave_registers_first() {
+        assertAccepted(master().acting());
+        assertAccepted(slave().acting());
+        restart();
+
+        assertAccepted(slave().acting().cluster(OTHER_CLUSTER));
+        routes.heartbeat(OTHER_CLUSTER, BROKER, MASTER_ADDR);
+        assertAccepted(master().acting().cluster(OTHER_CLUSTER));
+        assertAccepted(slave().acting().cluster(OTHER_CLUSTER));
+
+        assertThat(routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
+        assertThat(routes.brokerMemberGroup(OTHER_CLUSTER, BROKER).brokerAddrs())
+                .isEqualTo(addrs(0, MASTER_ADDR, 1, SLAVE_ADDR));
+    }
+
+    @Test
+    void group_without_a_master_moves_after_a_restart_although_the_second_slave_registers_first() {
+        RegistrationBuilder secondSlave = slave().id(2).addr(THIRD_ADDR);
+        assertAccepted(slave());
+        assertAccepted(secondSlave);
+        routes.connectionClosed(Set.of(CONNECTION));
+        restart();
+
+        assertAccepted(secondSlave.cluster(OTHER_CLUSTER));
+        assertAccepted(slave().cluster(OTHER_CLUSTER));
+
+        assertThat(routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
+    }
+
+    @Test
+    void master_of_another_cluster_cannot_replace_a_restored_master_beside_a_live_slave() {
+        assertAccepted(slave());
+        restart();
+        assertAccepted(slave());
+
+        assertRejected(master().cluster(OTHER_CLUSTER).addr(THIRD_ADDR));
+    }
+
+    @Test
+    void restored_slave_cannot_return_in_another_cluster_than_its_live_master() {
+        assertAccepted(slave());
+        restart();
+        assertAccepted(master());
+
+        assertRejected(slave().cluster(OTHER_CLUSTER));
+    }
+
+    @Test
+    void master_that_has_registered_after_a_restart_keeps_its_id_and_cannot_move_its_live_slave() {
+        assertAccepted(slave());
+        restart();
+        assertAccepted(slave());
+        assertAccepted(master());
+
+        assertRejected(master().addr(THIRD_ADDR));
+        assertRejected(master().cluster(OTHER_CLUSTER));
     }
 
     @Test
