@@ -1,6 +1,5 @@
 package io.namesrv.server.peer.directory;
 
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.route.RouteInfoManager;
 import java.util.List;
@@ -34,18 +33,23 @@ public final class PeerReadiness {
         if (routes.hasLastingBrokers()) {
             return List.of();
         }
-        Map<BrokerAddrInfo, BrokerOffer> removals = routes.offers().stream()
+        Map<List<String>, BrokerOffer> removals = routes.offers().stream()
                 .filter(BrokerOffer::isRemoved)
-                .collect(Collectors.toMap(offer -> offer.broker().key(), offer -> offer, (earlier, later) -> later));
+                .collect(Collectors.toMap(PeerReadiness::keyOf, offer -> offer, (earlier, later) -> later));
         return peers.responding().stream()
                 .filter(peer -> peer.brokers().listed().stream().anyMatch(offer -> {
-                    BrokerOffer removal = removals.get(offer.broker().key());
+                    BrokerOffer removal = removals.get(keyOf(offer));
                     return removal == null
                             || hasOutlived(removal, offer, peer.brokers().queriedAt());
                 }))
                 .map(PeerView::address)
                 .sorted()
                 .toList();
+    }
+
+    /** Omits the cluster, because servers can store the same broker in different clusters. */
+    private static List<String> keyOf(BrokerOffer offer) {
+        return List.of(offer.broker().brokerName(), offer.broker().brokerAddr());
     }
 
     /**

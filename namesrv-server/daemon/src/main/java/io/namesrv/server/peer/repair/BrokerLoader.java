@@ -1,7 +1,6 @@
 package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.data.BorrowResult;
-import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Registration.Broker;
@@ -9,6 +8,7 @@ import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;
+import io.namesrv.server.peer.repair.PeerReports.MemberKey;
 import io.namesrv.server.peer.repair.RepairRound.Mode;
 import io.namesrv.server.route.change.RemovedTopics;
 import io.namesrv.server.route.change.RouteChangePublisher;
@@ -50,13 +50,11 @@ public final class BrokerLoader {
     /** Confirms or ends leases according to the reports of the peers. Thread-safe, so it can run during a transfer. */
     void updateLeases(PeerReports reports, Mode mode) {
         List<BrokerLiveInfo> own = routes.brokers();
-        Set<BrokerAddrInfo> confirmed = own.stream()
+        Set<MemberKey> confirmed = own.stream()
                 .filter(live -> live.lease().confirmation() != null)
-                .map(BrokerLiveInfo::key)
+                .map(live -> MemberKey.of(live.broker()))
                 .collect(Collectors.toSet());
-        confirm(
-                reports,
-                offer -> mode != Mode.RENEW || confirmed.contains(offer.broker().key()));
+        confirm(reports, offer -> mode != Mode.RENEW || confirmed.contains(MemberKey.of(offer.broker())));
         reports.removedAmong(own, false)
                 .forEach(live -> publisher.brokersRemoved(routes.removeBorrowed(live), "peers"));
     }

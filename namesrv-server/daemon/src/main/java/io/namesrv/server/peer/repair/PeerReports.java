@@ -62,7 +62,8 @@ final class PeerReports {
         }
     }
 
-    private record MemberKey(String group, String address) {
+    /** Identifies a broker without its cluster, because servers can store the same broker in different clusters. */
+    record MemberKey(String group, String address) {
         static MemberKey of(Broker broker) {
             return new MemberKey(broker.brokerName(), broker.brokerAddr());
         }

@@ -48,6 +48,21 @@ class ReadinessAfterRemovalDaemonTest {
     }
 
     @Test
+    void removed_slave_does_not_count_although_the_peer_lists_it_in_another_cluster() throws Exception {
+        TestBroker slave = TestBroker.slave().cluster("c2");
+        daemon.register(slave);
+        peer.request(TestBroker.master().unregister());
+        peer.register(slave);
+        daemon.internals().peers().refresh();
+
+        daemon.request(TestBroker.master().unregister());
+        daemon.request(slave.unregister());
+        daemon.awaitGroupRemoved("b1");
+
+        assertThat(peersAhead()).isEmpty();
+    }
+
+    @Test
     void broker_that_expires_at_the_peer_too_does_not_count() {
         clock.advance(119_000);
         daemon.internals().peers().refresh();

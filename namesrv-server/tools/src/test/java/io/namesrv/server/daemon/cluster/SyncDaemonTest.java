@@ -4,6 +4,7 @@ import static io.namesrv.remoting.protocol.RequestCode.DELETE_KV_CONFIG;
 import static io.namesrv.server.support.Request.putKey;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
@@ -11,6 +12,7 @@ import io.namesrv.server.peer.repair.PeerRepairFixture;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.util.Comparator;
@@ -68,6 +70,24 @@ final class SyncDaemonTest extends PeerRepairFixture {
                 .contains("b1/0 at 10.0.0.1:10911 does not register at this name server, and is borrowed from "
                         + peerAddress())
                 .doesNotContain("is late");
+    }
+
+    @Test
+    void borrowed_slave_stays_after_the_peer_has_moved_it_to_the_cluster_that_it_states() throws Exception {
+        // A broker has a topic that is named after its cluster.
+        TestBroker master = BROKER.topics(new Topic("t1"), new Topic("c1"));
+        TestBroker slave = TestBroker.slave().cluster("c2").topics(new Topic("t1"), new Topic("c2"));
+        startBeside(peerAddress(), false);
+        peer.register(master, slave);
+        assertThat(run("sync", "--yes").out()).startsWith("loaded 2 brokers");
+
+        peer.request(master.unregister());
+        pass(200, slave);
+
+        assertThat(daemon.routes().brokers())
+                .extracting(BrokerLiveInfo::brokerAddr)
+                .containsExactly(TestBroker.SLAVE_ADDR);
+        assertThat(daemon.controller().route("t1")).isPresent();
     }
 
     @Test
