@@ -95,8 +95,8 @@ export const CHINESE_DIAGNOSES = {
   'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Correct the name in the client. Do not create a topic with this name.': '更正客户端中的名称。不要创建同名主题。',
-  'Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down.':
-    '为组内所有成员配置相同的 brokerClusterName，值的后面不要有空格或注释，并重启修改过的 Broker。在此之前，Master 停机期间该组可能转到 Slave 声明的集群。',
+  'Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down. With enableSlaveActingMaster, the slave also acts as a master beside its live master, and can deliver delayed messages a second time.':
+    '为组内所有成员配置相同的 brokerClusterName，值的后面不要有空格或注释，并重启修改过的 Broker。在此之前，Master 停机期间该组可能转到 Slave 声明的集群。如果开启了 enableSlaveActingMaster，即使 Master 正常运行，该 Slave 也会代行 Master 的职责，并可能重复投递延迟消息。',
   'Correct brokerIP1 in the file of the broker, and restart the broker. A blank or remark after the value becomes part of the address.':
     '更正 Broker 配置文件中的 brokerIP1，并重启 Broker。值后面的空格或注释会成为地址的一部分。',
   'Remove the blank from brokerClusterName or brokerName, and restart the broker.':

@@ -49,7 +49,7 @@ public enum Advice {
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
     CORRECT_CLUSTER(
-            "Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down."),
+            "Give all members of the group the same brokerClusterName, without a blank or remark after it, and restart the corrected broker. Until then, the group can move to the cluster of the slave while its master is down. With enableSlaveActingMaster, the slave also acts as a master beside its live master, and can deliver delayed messages a second time."),
     CORRECT_ADDRESS(
             "Correct brokerIP1 in the file of the broker, and restart the broker. A blank or remark after the value becomes part of the address."),
     SET_BROKER_IP_BY_COMMAND(
