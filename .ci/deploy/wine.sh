@@ -75,6 +75,12 @@ stale_pid_file_stops_nothing() {
     prints '^No mqnamesrv running' script mqshutdown.cmd namesrv
 }
 
+java_8_is_rejected_with_a_message() {
+    mkdir -p "$drive/jdk 8 (x86)/bin"
+    printf '@echo java full version "1.8.0_472-b08" 1>&2\r\n' >"$drive/jdk 8 (x86)/bin/java.cmd"
+    JAVA_HOME='C:\jdk 8 (x86)' prints 'Java 17 or later is needed, but .* is 1.8.0_472' script mqnamesrv.cmd
+}
+
 # Starts Maven as mvn.cmd does. Wine's cmd cannot run that script.
 mvn() {
     timeout 30m wine "$JAVA_HOME\\bin\\java.exe" @.mvn/jvm.config -classpath 'C:\maven\boot\*' '-Dmaven.home=C:\maven' \
@@ -107,5 +113,5 @@ cd "$drive/apps (x86)"/namesrv-*/bin || exit
 check wine server_starts_with_the_default_heap commands_work_and_write_no_gc_log mqshutdown_stops_the_server_and_no_command \
     heap_size_and_log_format_apply mqshutdown_needs_no_jps stale_pid_file_stops_nothing \
     collector_is_g1_unless_the_options_select_another variables_of_the_jvm_can_contain_a_pipe_and_quotes \
-    clone_prints_its_build_command_and_then_serves_a_route
+    java_8_is_rejected_with_a_message clone_prints_its_build_command_and_then_serves_a_route
 wineserver -k

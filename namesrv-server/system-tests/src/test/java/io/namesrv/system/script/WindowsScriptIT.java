@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares {@code mqnamesrv.cmd} with {@code mqnamesrv}. The deployment tests run it in Wine. */
 final class WindowsScriptIT {
-    private static final Pattern COMMAND = Pattern.compile("\"%java%\" (.*?) %\\*\n", Pattern.DOTALL);
+    private static final Pattern COMMAND = Pattern.compile("\n\"%java%\" (.*?) %\\*\n", Pattern.DOTALL);
 
     /** Paths, and options that depend on the machine. */
     private static final Pattern MACHINE_SPECIFIC = Pattern.compile(
