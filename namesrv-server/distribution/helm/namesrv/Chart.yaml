@@ -2,5 +2,5 @@ apiVersion: v2
 name: namesrv
 description: A NameServer for Apache RocketMQ
 type: application
-version: 1.5.5
-appVersion: 1.5.5
+version: 1.6.0
+appVersion: 1.6.0
