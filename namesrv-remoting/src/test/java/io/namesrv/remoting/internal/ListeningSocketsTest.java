@@ -15,8 +15,8 @@ final class ListeningSocketsTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void socket_accepts_connections_only_to_its_own_address() throws Exception {
-        InetAddress first = InetAddress.getByName("127.0.0.1");
-        InetAddress second = InetAddress.getByName("127.0.0.2");
+        InetAddress first = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+        InetAddress second = InetAddress.getByAddress(new byte[] {127, 0, 0, 2});
         try (ServerSocket socket = new ServerSocket(0, 1, first)) {
             int port = socket.getLocalPort();
 

@@ -58,7 +58,8 @@ record ServerProcess(
         }
         InetSocketAddress local = HostPort.parse(address)
                 .orElseThrow(() -> new IOException(address + " is no server address; set listenPort to its port"));
-        List<Path> sockets = ListeningSockets.accepting(InetAddress.getByName(local.getHostString()), local.getPort());
+        List<Path> sockets =
+                ListeningSockets.accepting(InetAddress.getAllByName(local.getHostString())[0], local.getPort());
         if (sockets.isEmpty()) {
             throw new IOException("no server listens on " + address
                     + "; start the old server, or give -c the file with its listenPort and bindAddress");
