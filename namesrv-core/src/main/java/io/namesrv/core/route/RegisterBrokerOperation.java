@@ -162,7 +162,7 @@ final class RegisterBrokerOperation {
      */
     private Optional<RegisterBrokerResult> findIdentityConflict() {
         // A broker that has restarted with the same id and address is the same broker, even in another cluster.
-        // If its provisional entry has decided the cluster of the other members, they may not have stated that cluster.
+        // The other members may have got their cluster from its provisional entry, so they are not its rivals either.
         boolean hasDecidedCluster =
                 preceding.isEmpty() && holder != null && holder.isProvisional() && hasSameAddr(holder);
         Stream<BrokerLiveInfo> rivals = members.stream()
