@@ -158,6 +158,10 @@ final class MigrateDocFieldTest {
     private void startSingleServer() throws Exception {
         installBothServers(home.address());
         run("export LC_ALL=C.UTF-8; " + START_APACHE);
+        awaitSingleServer();
+    }
+
+    private void awaitSingleServer() {
         await().atMost(SECTION_LIMIT)
                 .ignoreExceptions()
                 .until(() -> RawQuery.clusters()
@@ -290,6 +294,25 @@ final class MigrateDocFieldTest {
 
         assertThat(prepare()).contains("error: kvConfigPath: ");
         run(switchByHand());
+
+        assertOrderConfiguration(home.port());
+    }
+
+    @Test
+    void order_configuration_that_namesrv_has_saved_at_a_relative_path_survives_the_way_back() throws Exception {
+        home.changeSetting("kvConfigPath", "data/kvConfig.json");
+        startSingleServer();
+        prepare();
+        run(switchByHand());
+        saveOrderConfiguration(home.address());
+
+        assertThat(run(inlineCommand("migrate.md", "Review your settings", "config kvConfigPath")))
+                .contains("  data/kvConfig.json  ");
+        home.changeSetting(
+                "kvConfigPath",
+                variablesFile().resolveSibling("data/kvConfig.json").toString());
+        run(blocks("migrate.md", "Restore the old command").get(1).replace("nohup", "cd \"$THEIRS/bin\"; nohup"));
+        awaitSingleServer();
 
         assertOrderConfiguration(home.port());
     }
