@@ -2,6 +2,7 @@ package io.namesrv.server.config;
 
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.server.file.FileOperations;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,8 +27,12 @@ public final class JvmOptionComparator {
     }
 
     public boolean oldServerEnforcesTls() {
-        return normalize(TlsKeys.MODE, old.getOrDefault(TlsKeys.MODE.name(), ""), oldVariables)
-                .filter(TlsMode.ENFORCING.name()::equalsIgnoreCase)
+        return oldServerHas(TlsKeys.MODE, TlsMode.ENFORCING.name());
+    }
+
+    private boolean oldServerHas(ConfigKey<?> key, String value) {
+        return normalize(key, old.getOrDefault(key.name(), ""), oldVariables)
+                .filter(value::equalsIgnoreCase)
                 .isPresent();
     }
 
@@ -35,7 +40,9 @@ public final class JvmOptionComparator {
     public List<String> compare(Map<String, String> properties, Map<String, String> environment, NamesrvConfig config) {
         Map<String, String> ours = withSerializeType(properties, environment);
         PathVariables variables = new PathVariables(properties, environment);
-        List<ConfigKey<?>> keys = new ArrayList<>(TlsKeys.ALL);
+        boolean withoutTls =
+                oldServerHas(TlsKeys.MODE, TlsMode.DISABLED.name()) && !oldServerHas(TlsKeys.ENABLE, "true");
+        List<ConfigKey<?>> keys = new ArrayList<>(withoutTls ? List.of(TlsKeys.MODE, TlsKeys.ENABLE) : TlsKeys.ALL);
         keys.add(SERIALIZE_TYPE);
         ConfigKeys.ALL.stream()
                 .filter(key -> key.defaultProperty().isPresent() && !key.equals(ConfigKeys.ROCKETMQ_HOME))
@@ -52,13 +59,23 @@ public final class JvmOptionComparator {
             String ourValue =
                     normalize(key, ours.getOrDefault(name, fallback), variables).orElse("");
             Optional<String> oldValue = normalize(key, oldText, oldVariables).map(value -> fullPath(key, value));
-            if (oldValue.isEmpty() && !ours.containsKey(name)) {
-                messages.add(name + ": the old server has " + shown(key, oldText)
-                        + ", which namesrv does not accept; set -D" + name + " in JAVA_OPT to a valid value");
-            } else if (oldValue.isPresent() && !losesNothing(key, oldValue.get(), ourValue)) {
-                messages.add(name + ": the old server has " + shown(key, oldValue.get()) + ", but namesrv has "
+            if (oldValue.filter(value -> losesNothing(key, value, ourValue)).isPresent()) {
+                continue;
+            }
+            // Apache's server ignores an invalid value or a missing file, but namesrv would not start with them.
+            boolean missing = key.type().isPath()
+                    && oldValue.map(Path::of).filter(Files::notExists).isPresent();
+            String found = name + ": the old server has " + shown(key, oldValue.orElse(oldText));
+            if (oldValue.isPresent() && !missing) {
+                messages.add(found + ", but namesrv has "
                         + (key.isSecret() && !ourValue.isEmpty() ? "another value" : shown(key, ourValue))
                         + "; set this option in JAVA_OPT: -D" + name + "=" + shown(key, oldValue.get()));
+            } else if (!ours.containsKey(name)) {
+                messages.add(found
+                        + (missing
+                                ? ", which does not exist; set -D" + name
+                                        + " in JAVA_OPT to a copy, or to an empty file if the old server has never had one"
+                                : ", which namesrv does not accept; set -D" + name + " in JAVA_OPT to a valid value"));
             }
         }
         return messages;

@@ -5,6 +5,7 @@ import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.client.ServerDescription;
 import io.namesrv.server.config.ConfigFormatter;
+import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.JvmOptionComparator;
 import io.namesrv.server.config.LoadedConfig;
@@ -43,25 +44,36 @@ final class MigrationCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String KV_PATH = ConfigKeys.KV_CONFIG_PATH.name();
     private static final String SAVE_AGAIN =
-            "make sure that the old server can write this file, and save any setting again with mqadmin updateKvConfig";
+            "back up this file, make sure that the old server can write it, and save any setting again with mqadmin updateKvConfig";
+
+    /** The settings that a wrong file would lose too. They are only warnings, because a migration can change them. */
+    private static final List<ConfigKey<?>> ACCESS_AND_CONTROLLER = List.of(
+            ConfigKeys.BIND_ADDRESS,
+            ConfigKeys.ACL_ENABLE,
+            ConfigKeys.ADMIN_ALLOW_CIDRS,
+            ConfigKeys.BROKER_ALLOW_CIDRS,
+            ConfigKeys.CLIENT_ALLOW_CIDRS,
+            ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV);
 
     private final LoadedConfig loaded;
     private final NamesrvConfig config;
     private final String address;
     private final Consumer<String> errors;
+    private final Consumer<String> warnings;
 
-    MigrationCheck(LoadedConfig loaded, Consumer<String> errors) {
+    MigrationCheck(LoadedConfig loaded, Consumer<String> errors, Consumer<String> warnings) {
         this.loaded = loaded;
         this.config = loaded.config();
         this.address = HostPort.ofLocalServer(config.get(ConfigKeys.BIND_ADDRESS), config.get(ConfigKeys.LISTEN_PORT));
         this.errors = errors;
+        this.warnings = warnings;
     }
 
     /** Runs the comparison, and returns the process of the old server if it is visible. */
     Optional<ProcessHandle> run(Map<String, String> properties, Map<String, String> environment, TlsOptions tls) {
         Optional<ProcessHandle> process = Optional.empty();
         try {
-            ServerProcess old = ServerProcess.listeningOn(address, ProcessHandle.allProcesses());
+            ListeningJvm old = ListeningJvm.listeningOn(address, ProcessHandle.allProcesses());
             process = Optional.of(old.handle());
             var options = new JvmOptionComparator(old.properties(), old.environment(), old.directory());
             options.compare(properties, environment, config).forEach(errors);
@@ -75,7 +87,7 @@ final class MigrationCheck {
         return process;
     }
 
-    private void query(ServerProcess old, Optional<SslContext> tls) throws IOException {
+    private void query(ListeningJvm old, Optional<SslContext> tls) throws IOException {
         Path home = config.get(ConfigKeys.ROCKETMQ_HOME);
         CompareOptions options = CompareOptions.of(1, TIMEOUT, ToolsCredentialsFile.ofHome(home));
         try (ServerProbe server =
@@ -123,6 +135,13 @@ final class MigrationCheck {
                         + ours.displayValue(key) + " (" + ours.source(key) + "); "
                         + (otherFile ? "use the old server's file " + oldFile + ", or " : "")
                         + "set " + key + "=" + value));
+        for (ConfigKey<?> key : ACCESS_AND_CONTROLLER) {
+            String value = oldSettings.getOrDefault(key.name(), "");
+            if (otherFile && !value.isEmpty() && !config.isSet(key) && !value.equals(ours.displayValue(key.name()))) {
+                warnings.accept(key.name() + ": the old server has " + value
+                        + ", but namesrv does not set it; the old server's file is " + oldFile);
+            }
+        }
     }
 
     /**
@@ -145,8 +164,14 @@ final class MigrationCheck {
             return;
         }
         if (!served.equals(saved)) {
-            errors.accept(KV_PATH + ": the old server's key/value settings differ from its file " + oldFile + "; "
-                    + SAVE_AGAIN);
+            // Saving again would not help if the server cannot store a text, and can garble the file.
+            String repair = keyOutsideOfAscii(served, saved)
+                    .map(
+                            key -> "its locale may garble " + key
+                                    + ", so back up this file, delete that key with mqadmin deleteKvConfig, and set it again after the switch")
+                    .orElse(SAVE_AGAIN);
+            errors.accept(
+                    KV_PATH + ": the old server's key/value settings differ from its file " + oldFile + "; " + repair);
             return;
         }
         String difference = served.isEmpty()
@@ -160,6 +185,19 @@ final class MigrationCheck {
                 + ConfigFormatter.line(ConfigKeys.KV_CONFIG_PATH, oldFile)
                         .map(line -> "set " + line)
                         .orElse(otherRepair));
+    }
+
+    /** Names a served key that is not saved as it is, and has characters outside of ASCII. */
+    private static Optional<String> keyOutsideOfAscii(
+            Map<String, Map<String, String>> served, Map<String, Map<String, String>> saved) {
+        return served.entrySet().stream()
+                .flatMap(namespace -> namespace.getValue().entrySet().stream()
+                        .filter(entry -> !saved.getOrDefault(namespace.getKey(), Map.of())
+                                .entrySet()
+                                .contains(entry))
+                        .filter(entry -> entry.toString().chars().anyMatch(c -> c > 0x7F))
+                        .map(entry -> "the key " + entry.getKey() + " of the namespace " + namespace.getKey()))
+                .findFirst();
     }
 
     private static String describe(Path file, Map<String, Map<String, String>> content) {

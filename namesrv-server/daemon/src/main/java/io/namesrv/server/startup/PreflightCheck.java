@@ -91,7 +91,8 @@ public final class PreflightCheck {
         TlsOptions tls = check.checkTls();
         Optional<PlannedCapacity> capacity = check.checkCapacity(tls);
         Optional<ProcessHandle> replaced = migration
-                ? new MigrationCheck(checked.loaded().get(), check::error).run(properties, environment, tls)
+                ? new MigrationCheck(checked.loaded().get(), check::error, check::warning)
+                        .run(properties, environment, tls)
                 : Optional.empty();
         return new Report(check.findings(tls, replaced), capacity);
     }

@@ -100,6 +100,33 @@ final class JvmOptionComparatorTest {
     }
 
     @Test
+    void missing_file_of_the_old_server_is_reported_until_namesrv_has_its_own() throws Exception {
+        Path missing = directory.resolve("missing.properties");
+        Map<String, String> old = Map.of(FILE, missing.toString());
+
+        assertThat(compare(old, Map.of()))
+                .containsExactly(FILE + ": the old server has " + missing + ", which does not exist; set -D" + FILE
+                        + " in JAVA_OPT to a copy, or to an empty file if the old server has never had one");
+        assertThat(compare(
+                        old,
+                        Map.of(
+                                FILE,
+                                Files.createFile(directory.resolve("empty")).toString())))
+                .isEmpty();
+    }
+
+    @Test
+    void other_tls_options_do_not_count_if_the_old_server_uses_no_tls() {
+        Map<String, String> ours = Map.of(MODE, "disabled");
+
+        assertThat(compare(Map.of(MODE, "disabled", "tls.test.mode.enable", "false"), ours))
+                .isEmpty();
+        assertThat(compare(Map.of(MODE, "disabled", "tls.test.mode.enable", "false", "tls.enable", "true"), ours))
+                .map(message -> message.replaceFirst(".* ", ""))
+                .containsExactly("-Dtls.enable=true", "-Dtls.test.mode.enable=false");
+    }
+
+    @Test
     void namesrv_may_enable_tls_for_its_peers_only_if_the_old_server_enforces_it() {
         assertThat(compare(
                         Map.of(MODE, "enforcing", "tls.enable", "false"),

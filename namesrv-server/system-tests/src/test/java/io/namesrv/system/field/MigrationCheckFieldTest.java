@@ -53,7 +53,7 @@ final class MigrationCheckFieldTest {
     private static final String ORDERS = "ORDER_TOPIC_CONFIG";
 
     @Parameter
-    private String version;
+    private String version = "";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -64,7 +64,10 @@ final class MigrationCheckFieldTest {
     private final List<String> launcher = new ArrayList<>();
     private Callable<Socket> connector = new NamesrvAddress(port, false)::connect;
     private String oldLocale = "C.UTF-8";
+
+    @SuppressWarnings("NullAway.Init") // each test starts it with its own settings
     private ChildProcess old;
+
     private Path home;
     private Path conf;
     private Path file;
@@ -229,6 +232,18 @@ final class MigrationCheckFieldTest {
     }
 
     @Test
+    void value_that_the_locale_garbles_fails_until_its_key_is_deleted() throws Exception {
+        assumeTrue(version.startsWith("4."), "5.x writes UTF-8 in any locale");
+        startApache("", "-Dfile.encoding=US-ASCII");
+        saveOrderConfiguration();
+        send(RawQuery.of(PUT_KV_CONFIG, Map.of("namespace", "own", "key", "note", "value", "\u8ba2\u5355")));
+
+        assertThat(check(65)).contains("may garble the key note of the namespace own, ", "mqadmin deleteKvConfig");
+        ApachePeers.of(version, directory, "127.0.0.1:" + port).mqadmin("deleteKvConfig", "-s", "own", "-k", "note");
+        assertThatNamesrvPassesAndServesTheOrderConfiguration();
+    }
+
+    @Test
     void server_that_requires_client_certificates_fails_until_namesrv_has_its_options_and_a_certificate()
             throws Exception {
         MutualTls tls = new MutualTls(conf);
@@ -265,6 +280,7 @@ final class MigrationCheckFieldTest {
         startApache("");
         launcher.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
 
-        assertThat(check(65)).contains(":" + port + " is not visible; run this command as the server's user\n");
+        assertThat(check(65))
+                .contains(":" + port + " is not visible; run this command as the server's user and group\n");
     }
 }

@@ -40,7 +40,7 @@ final class CheckMigrationDaemonTest {
     private static final String ORDERS = "ORDER_TOPIC_CONFIG";
     private static final String CANNOT_COMPARE = "cannot compare with the old server: ";
     private static final String SAVE_AGAIN =
-            "make sure that the old server can write this file, and save any setting again with mqadmin updateKvConfig";
+            "back up this file, make sure that the old server can write it, and save any setting again with mqadmin updateKvConfig";
 
     @TempDir
     private Path home;
@@ -267,6 +267,35 @@ final class CheckMigrationDaemonTest {
                     .containsExactly("kvConfigPath: the old server's key/value settings differ from its file "
                             + oldKeyValues + "; " + SAVE_AGAIN);
             save(oldKeyValues);
+            assertPlainOk();
+        }
+
+        @Test
+        void value_that_the_locale_of_the_old_server_garbles_is_named() throws Exception {
+            Files.writeString(file, "kvConfigPath=" + oldKeyValues);
+            put("own", "??");
+            keyValues.put("own", Map.of("orders", "\u8ba2\u5355"));
+
+            assertThat(errors())
+                    .containsExactly(
+                            "kvConfigPath: the old server's key/value settings differ from its file " + oldKeyValues
+                                    + "; its locale may garble the key orders of the namespace own, so back up this file, delete that key with mqadmin deleteKvConfig, and set it again after the switch");
+        }
+
+        @Test
+        void controller_that_only_the_other_file_of_the_old_server_sets_is_a_warning() throws Exception {
+            settings.put("enableControllerInNamesrv", "true");
+            assertPlainOk();
+
+            Path oldFile = Files.createFile(home.resolve("old.properties"));
+            settings.put("configStorePath", oldFile.toString());
+            assertThat(check().out())
+                    .startsWith(
+                            "warning: enableControllerInNamesrv: the old server has true, but namesrv does not set it; the old server's file is "
+                                    + oldFile + "\n")
+                    .endsWith("\nok: no errors\n");
+
+            Files.writeString(file, "enableControllerInNamesrv=false");
             assertPlainOk();
         }
 

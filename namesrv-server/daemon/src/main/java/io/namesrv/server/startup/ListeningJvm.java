@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param directory the working directory
  * @param properties the system properties that JVM options have set
  */
-record ServerProcess(
+record ListeningJvm(
         ProcessHandle handle, Path directory, Map<String, String> properties, Map<String, String> environment) {
     private static final int MAX_BYTES = 8 << 20;
 
@@ -52,7 +52,7 @@ record ServerProcess(
      *
      * @throws IOException if there is no such JVM, or it is not visible; the message names the cause and the remedy
      */
-    static ServerProcess listeningOn(String address, Stream<ProcessHandle> candidates) throws IOException {
+    static ListeningJvm listeningOn(String address, Stream<ProcessHandle> candidates) throws IOException {
         if (!ListeningSockets.isVisible(ProcessHandle.current())) {
             throw new IOException("this system does not show processes in /proc; compare the settings by hand");
         }
@@ -68,9 +68,9 @@ record ServerProcess(
                 .filter(process -> sockets.stream().anyMatch(socket -> ListeningSockets.hasOpen(process, socket)))
                 .findFirst()
                 .orElseThrow(() -> new IOException("the process that listens on " + address
-                        + " is not visible; run this command as the server's user"));
+                        + " is not visible; run this command as the server's user and group"));
         Path proc = Path.of("/proc", Long.toString(handle.pid()));
-        if (!read(proc.resolve("comm")).strip().equals("java")
+        if (!read(proc.resolve("comm")).startsWith("java")
                 || !FileOperations.isSameFile(proc.resolve("root"), Path.of("/"))) {
             throw new IOException("process " + handle.pid() + " listens on " + address
                     + ", but it is not Java or runs in a container; for containers, see docs/migrate-containers.md");
@@ -82,7 +82,7 @@ record ServerProcess(
         options.addAll(withFiles(words(environment.getOrDefault("JDK_JAVA_OPTIONS", "")), directory));
         options.addAll(withFiles(readList(proc.resolve("cmdline")), directory));
         options.addAll(words(environment.getOrDefault("_JAVA_OPTIONS", "")));
-        return new ServerProcess(handle, directory, entries(options, "-D"), environment);
+        return new ListeningJvm(handle, directory, entries(options, "-D"), environment);
     }
 
     /**
@@ -92,7 +92,7 @@ record ServerProcess(
     Path file(String path) {
         return NAME_CHARSETS.stream()
                 .map(charset -> FileOperations.resolve(directory, pathOf(path.getBytes(charset))))
-                .max(Comparator.comparingLong(ServerProcess::modified))
+                .max(Comparator.comparingLong(ListeningJvm::modified))
                 .orElseThrow();
     }
 

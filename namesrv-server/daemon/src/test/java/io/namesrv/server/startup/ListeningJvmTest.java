@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @EnabledOnOs(OS.LINUX)
-final class ServerProcessTest {
+final class ListeningJvmTest {
     private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     @TempDir
@@ -59,8 +59,8 @@ final class ServerProcessTest {
         return process;
     }
 
-    private ServerProcess find() throws IOException {
-        return ServerProcess.listeningOn(address, ProcessHandle.allProcesses());
+    private ListeningJvm find() throws IOException {
+        return ListeningJvm.listeningOn(address, ProcessHandle.allProcesses());
     }
 
     @Test
@@ -74,7 +74,7 @@ final class ServerProcessTest {
 
         try (DaemonProcess process =
                 start(JAVA, environment, "-Dlong=" + padding, "-Dthird=a=b", "@arguments", "-Dlast=1")) {
-            ServerProcess found = find();
+            ListeningJvm found = find();
 
             assertThat(found.handle().pid()).isEqualTo(process.pid());
             assertThat(found.directory()).isEqualTo(directory.toRealPath());
@@ -124,18 +124,25 @@ final class ServerProcessTest {
     }
 
     @Test
+    void link_to_java_with_a_version_in_its_name_is_found() throws Exception {
+        try (DaemonProcess process = start(Files.createSymbolicLink(directory.resolve("java17"), JAVA), Map.of())) {
+            assertThat(find().handle().pid()).isEqualTo(process.pid());
+        }
+    }
+
+    @Test
     void process_that_is_not_visible_fails() throws Exception {
         try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThatIOException()
-                    .isThrownBy(() -> ServerProcess.listeningOn(address, Stream.empty()))
+                    .isThrownBy(() -> ListeningJvm.listeningOn(address, Stream.empty()))
                     .withMessage("the process that listens on 127.0.0.1:" + socket.getLocalPort()
-                            + " is not visible; run this command as the server's user");
+                            + " is not visible; run this command as the server's user and group");
         }
     }
 
     @Test
     void file_is_the_newest_variant_of_its_name_in_any_locale() throws Exception {
-        ServerProcess process = new ServerProcess(ProcessHandle.current(), directory, Map.of(), Map.of());
+        ListeningJvm process = new ListeningJvm(ProcessHandle.current(), directory, Map.of(), Map.of());
         long modified = 0;
         for (String name : List.of("%3F%3F", "%C5%E4%D6%C3", "%E9%85%8D%E7%BD%AE")) {
             Path file = Files.createFile(Path.of(URI.create(directory.toUri() + name)));
