@@ -15,6 +15,9 @@ public final class JvmOptionComparator {
     private static final ConfigKey<String> SERIALIZE_TYPE =
             new ConfigKey<>("rocketmq.serialize.type", ValueType.TEXT, "JSON");
 
+    /** The start script of namesrv sets this property. */
+    private static final String NAMESRV_MARKER = "namesrv.compat";
+
     private final Map<String, String> old;
     private final Path oldDirectory;
     private final PathVariables oldVariables;
@@ -24,6 +27,15 @@ public final class JvmOptionComparator {
         this.old = withSerializeType(properties, environment);
         this.oldDirectory = directory;
         this.oldVariables = new PathVariables(properties, environment);
+        old.put(TlsKeys.MODE.name(), effectiveMode(properties, oldVariables));
+    }
+
+    /** Returns the TLS mode that a server uses. Apache's server ignores any other spelling than the exact one. */
+    private static String effectiveMode(Map<String, String> properties, PathVariables variables) {
+        String text = properties.getOrDefault(TlsKeys.MODE.name(), "");
+        return normalize(TlsKeys.MODE, text, variables)
+                .filter(mode -> mode.equals(text) || properties.containsKey(NAMESRV_MARKER))
+                .orElse(TlsKeys.MODE.defaultText());
     }
 
     public boolean oldServerEnforcesTls() {
@@ -67,14 +79,18 @@ public final class JvmOptionComparator {
                     && oldValue.map(Path::of).filter(Files::notExists).isPresent();
             String found = name + ": the old server has " + shown(key, oldValue.orElse(oldText));
             if (oldValue.isPresent() && !missing) {
+                // With enforcing in the TLS file, namesrv does not start in another mode.
+                boolean enforces = key.equals(TlsKeys.MODE) && ourValue.equalsIgnoreCase(TlsMode.ENFORCING.name());
                 messages.add(found + ", but namesrv has "
                         + (key.isSecret() && !ourValue.isEmpty() ? "another value" : shown(key, ourValue))
-                        + "; set this option in JAVA_OPT: -D" + name + "=" + shown(key, oldValue.get()));
+                        + (enforces ? "; remove it from the TLS file if it is there, and " : "; ")
+                        + "set this option in JAVA_OPT: -D" + name + "=" + shown(key, oldValue.get()));
             } else if (!ours.containsKey(name)) {
+                String empty = key.equals(TlsKeys.CONFIG_FILE) ? "an empty file" : "an empty value";
                 messages.add(found
                         + (missing
-                                ? ", which does not exist; set -D" + name
-                                        + " in JAVA_OPT to a copy, or to an empty file if the old server has never had one"
+                                ? ", which does not exist; set -D" + name + " in JAVA_OPT to a copy, or to " + empty
+                                        + " if the old server has never had one"
                                 : ", which namesrv does not accept; set -D" + name + " in JAVA_OPT to a valid value"));
             }
         }

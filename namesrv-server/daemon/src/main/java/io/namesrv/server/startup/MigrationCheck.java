@@ -1,5 +1,6 @@
 package io.namesrv.server.startup;
 
+import io.namesrv.remoting.internal.ListeningSockets;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
@@ -21,6 +22,7 @@ import io.namesrv.server.request.access.ToolsCredentialsFile;
 import io.namesrv.server.route.kv.KVConfigFile;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,12 +49,13 @@ final class MigrationCheck {
             "back up this file, make sure that the old server can write it, and save any setting again with mqadmin updateKvConfig";
 
     /** The settings that a wrong file would lose too. They are only warnings, because a migration can change them. */
-    private static final List<ConfigKey<?>> ACCESS_AND_CONTROLLER = List.of(
+    private static final List<ConfigKey<?>> ACCESS_AND_MODES = List.of(
             ConfigKeys.BIND_ADDRESS,
             ConfigKeys.ACL_ENABLE,
             ConfigKeys.ADMIN_ALLOW_CIDRS,
             ConfigKeys.BROKER_ALLOW_CIDRS,
             ConfigKeys.CLIENT_ALLOW_CIDRS,
+            ConfigKeys.CLUSTER_TEST,
             ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV);
 
     private final LoadedConfig loaded;
@@ -77,6 +80,13 @@ final class MigrationCheck {
             process = Optional.of(old.handle());
             var options = new JvmOptionComparator(old.properties(), old.environment(), old.directory());
             options.compare(properties, environment, config).forEach(errors);
+            compareAddress();
+            if (options.oldServerEnforcesTls()
+                    && !tls.outgoing()
+                    && !config.get(ConfigKeys.COMPARE_PEERS).isEmpty()) {
+                warnings.accept("tls.enable: the old server enforces TLS, but namesrv would query comparePeers without"
+                        + " TLS; set this option in JAVA_OPT: -Dtls.enable=true");
+            }
             Optional<SslContext> context = options.oldServerEnforcesTls()
                     ? Optional.of(ReloadingSslContexts.newClientContext(tls))
                     : Optional.empty();
@@ -85,6 +95,16 @@ final class MigrationCheck {
             errors.accept("cannot compare with the old server: " + e.getMessage());
         }
         return process;
+    }
+
+    /** Compares with the socket, because Apache's 4.x reports the {@code bindAddress} of its file but ignores it. */
+    private void compareAddress() throws IOException {
+        String host = config.get(ConfigKeys.BIND_ADDRESS);
+        if (ListeningSockets.isOneForAllAddresses(config.get(ConfigKeys.LISTEN_PORT))
+                && !InetAddress.getAllByName(host)[0].isAnyLocalAddress()) {
+            warnings.accept("bindAddress: the old server listens on all addresses, but namesrv would listen only on "
+                    + host + "; if brokers or clients use another one, set bindAddress=0.0.0.0");
+        }
     }
 
     private void query(ListeningJvm old, Optional<SslContext> tls) throws IOException {
@@ -97,7 +117,10 @@ final class MigrationCheck {
             if (namesrv.isPresent()) {
                 settings = server.settings().join();
             }
-            compareSettings(settings, old.file(settings.getOrDefault(ConfigKeys.CONFIG_STORE_PATH.name(), "")));
+            compareSettings(
+                    settings,
+                    old.file(settings.getOrDefault(ConfigKeys.CONFIG_STORE_PATH.name(), "")),
+                    namesrv.isPresent());
             String path = settings.get(KV_PATH);
             if (path == null) {
                 throw new IOException(address + " reports no " + KV_PATH + "; set listenPort to a name server's port");
@@ -125,7 +148,7 @@ final class MigrationCheck {
                 : "check that it is a name server and is not suspended";
     }
 
-    private void compareSettings(SortedMap<String, String> oldSettings, Path oldFile) {
+    private void compareSettings(SortedMap<String, String> oldSettings, Path oldFile, boolean isNamesrv) {
         boolean otherFile = Files.isRegularFile(oldFile)
                 && Stream.concat(loaded.file().stream(), Stream.of(config.get(ConfigKeys.CONFIG_STORE_PATH)))
                         .noneMatch(file -> FileOperations.isSameFile(file, oldFile));
@@ -135,11 +158,13 @@ final class MigrationCheck {
                         + ours.displayValue(key) + " (" + ours.source(key) + "); "
                         + (otherFile ? "use the old server's file " + oldFile + ", or " : "")
                         + "set " + key + "=" + value));
-        for (ConfigKey<?> key : ACCESS_AND_CONTROLLER) {
+        // Unlike Apache's server, namesrv also reads its environment and a default file.
+        boolean otherSource = otherFile || isNamesrv;
+        for (ConfigKey<?> key : ACCESS_AND_MODES) {
             String value = oldSettings.getOrDefault(key.name(), "");
-            if (otherFile && !value.isEmpty() && !config.isSet(key) && !value.equals(ours.displayValue(key.name()))) {
-                warnings.accept(key.name() + ": the old server has " + value
-                        + ", but namesrv does not set it; the old server's file is " + oldFile);
+            if (otherSource && !value.isEmpty() && !config.isSet(key) && !value.equals(ours.displayValue(key.name()))) {
+                warnings.accept(key.name() + ": the old server has " + value + ", but namesrv does not set it"
+                        + (otherFile ? "; the old server's file is " + oldFile : ""));
             }
         }
     }

@@ -91,12 +91,43 @@ final class JvmOptionComparatorTest {
 
     @Test
     void invalid_value_of_the_old_server_is_reported_until_namesrv_has_its_own() {
-        Map<String, String> old = Map.of(MODE, "enforce");
+        Map<String, String> old = Map.of("tls.enable", "ture");
 
         assertThat(compare(old, Map.of()))
                 .containsExactly(
-                        "tls.server.mode: the old server has enforce, which namesrv does not accept; set -Dtls.server.mode in JAVA_OPT to a valid value");
-        assertThat(compare(old, Map.of(MODE, "permissive"))).isEmpty();
+                        "tls.enable: the old server has ture, which namesrv does not accept; set -Dtls.enable in JAVA_OPT to a valid value");
+        assertThat(compare(old, Map.of("tls.enable", "false"))).isEmpty();
+    }
+
+    @Test
+    void mode_of_apaches_server_is_permissive_unless_it_has_the_exact_spelling() {
+        for (Map<String, String> old :
+                List.<Map<String, String>>of(Map.of(), Map.of(MODE, "ENFORCING"), Map.of(MODE, "enforce"))) {
+            assertThat(compare(old, Map.of())).isEmpty();
+            assertThat(compare(old, Map.of(MODE, "enforcing")))
+                    .containsExactly(
+                            "tls.server.mode: the old server has permissive, but namesrv has enforcing; remove it from the TLS file if it is there, and set this option in JAVA_OPT: -Dtls.server.mode=permissive");
+        }
+    }
+
+    @Test
+    void mode_of_an_old_namesrv_counts_in_upper_case_too() {
+        assertThat(compare(Map.of(MODE, "ENFORCING", "namesrv.compat", "any"), Map.of()))
+                .singleElement()
+                .asString()
+                .endsWith(" -Dtls.server.mode=enforcing");
+    }
+
+    @Test
+    void missing_key_of_the_old_server_can_be_replaced_by_an_empty_value() {
+        String key = "tls.client.keyPath";
+        Map<String, String> old = Map.of(key, directory.resolve("missing.key").toString());
+
+        assertThat(compare(old, Map.of()))
+                .singleElement()
+                .asString()
+                .endsWith(" to a copy, or to an empty value if the old server has never had one");
+        assertThat(compare(old, Map.of(key, ""))).isEmpty();
     }
 
     @Test

@@ -274,6 +274,20 @@ final class MigrationCheckFieldTest {
     }
 
     @Test
+    void enforced_tls_that_the_server_ignores_fails_until_namesrv_accepts_plain_clients_too() throws Exception {
+        Path tlsFile = Files.writeString(conf.resolve("tls.properties"), "tls.server.mode=enforcing\n");
+        String[] tlsOptions = {"-Dtls.server.mode=ENFORCING", "-Dtls.config.file=" + tlsFile};
+        startApache("", tlsOptions);
+        saveOrderConfiguration();
+        options.addAll(List.of(tlsOptions));
+
+        assertThat(repair())
+                .contains("the old server has permissive, but namesrv has enforcing; remove it from the TLS file");
+        Files.writeString(tlsFile, "");
+        assertThatNamesrvPassesAndServesTheOrderConfiguration();
+    }
+
+    @Test
     void another_user_fails() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can change the user");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));

@@ -65,12 +65,16 @@ public final class SettingsComparator {
         return settings;
     }
 
-    /** Returns the compared settings of a server for which its replacement has another value. */
+    /**
+     * Returns the compared settings of a server for which its replacement has another value. Omits {@code clusterTest},
+     * which namesrv cannot enable.
+     */
     public static SortedMap<String, String> lostValues(Map<String, String> config, UnaryOperator<String> replacement) {
         SortedMap<String, String> lost = new TreeMap<>();
         COMPARED.forEach(key -> valueOf(config, key)
                 .filter(value -> !value.equals(replacement.apply(key)))
                 .ifPresent(value -> lost.put(key, value)));
+        lost.remove(ConfigKeys.CLUSTER_TEST.name());
         return lost;
     }
 

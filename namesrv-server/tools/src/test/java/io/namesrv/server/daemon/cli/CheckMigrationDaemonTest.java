@@ -78,6 +78,14 @@ final class CheckMigrationDaemonTest {
         assertThat(result.exitCode()).isZero();
     }
 
+    private void assertWarning(String warning) {
+        Result result = check();
+        assertThat(result.out())
+                .startsWith("warning: " + warning + "\ncapacity ")
+                .endsWith("\nok: no errors\n");
+        assertThat(result.exitCode()).isZero();
+    }
+
     /** Asserts the only error, and that the check passes with the line at its end. */
     private void assertErrorAndRepair(String difference, String line) throws IOException {
         assertThat(errors()).containsExactly(difference + "set " + line);
@@ -100,14 +108,7 @@ final class CheckMigrationDaemonTest {
     void server_that_requires_client_certificates_is_reached_with_its_options() throws Exception {
         Map<String, String> tls = new MutualTls(home).properties(true);
         String options = tls.entrySet().stream().map(option -> "-D" + option).collect(Collectors.joining(" "));
-        Path oldHome = Files.createDirectory(home.resolve("old"));
-        Map<String, String> environment = Map.of(
-                "JAVA_TOOL_OPTIONS", options,
-                "ROCKETMQ_HOME", oldHome.toString(),
-                "NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1",
-                "NAMESRV_CONF_LISTEN_PORT", "0",
-                "NAMESRV_CONF_ADMIN_PORT", "0");
-        try (DaemonProcess old = new DaemonProcess(oldHome, environment, List.of())) {
+        try (DaemonProcess old = startWith(options)) {
             invocation.with("listenPort", old.awaitStarted());
 
             List<String> errors = errors();
@@ -123,6 +124,32 @@ final class CheckMigrationDaemonTest {
 
             assertPlainOk();
         }
+    }
+
+    @Test
+    void peers_without_tls_are_a_warning_if_the_old_server_enforces_it() throws Exception {
+        try (DaemonProcess old = startWith("-Dtls.server.mode=enforcing")) {
+            int port = old.awaitStarted();
+            invocation.with("listenPort", port).property("tls.server.mode", "enforcing");
+            assertPlainOk();
+
+            invocation.with("comparePeers", "127.0.0.1:" + port);
+            assertWarning(
+                    "tls.enable: the old server enforces TLS, but namesrv would query comparePeers without TLS; set this option in JAVA_OPT: -Dtls.enable=true");
+            invocation.property("tls.enable", "true");
+            assertPlainOk();
+        }
+    }
+
+    private DaemonProcess startWith(String options) throws IOException {
+        Path oldHome = Files.createDirectory(home.resolve("old"));
+        Map<String, String> environment = Map.of(
+                "JAVA_TOOL_OPTIONS", options,
+                "ROCKETMQ_HOME", oldHome.toString(),
+                "NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1",
+                "NAMESRV_CONF_LISTEN_PORT", "0",
+                "NAMESRV_CONF_ADMIN_PORT", "0");
+        return new DaemonProcess(oldHome, environment, List.of());
     }
 
     @Nested
@@ -289,13 +316,21 @@ final class CheckMigrationDaemonTest {
 
             Path oldFile = Files.createFile(home.resolve("old.properties"));
             settings.put("configStorePath", oldFile.toString());
-            assertThat(check().out())
-                    .startsWith(
-                            "warning: enableControllerInNamesrv: the old server has true, but namesrv does not set it; the old server's file is "
-                                    + oldFile + "\n")
-                    .endsWith("\nok: no errors\n");
+            assertWarning(
+                    "enableControllerInNamesrv: the old server has true, but namesrv does not set it; the old server's file is "
+                            + oldFile);
 
             Files.writeString(file, "enableControllerInNamesrv=false");
+            assertPlainOk();
+        }
+
+        @Test
+        void cluster_test_mode_fails_until_it_is_turned_off() throws Exception {
+            settings.put("clusterTest", "true");
+            Files.writeString(file, "clusterTest=true");
+            assertThat(errors()).singleElement().asString().contains("set it to false");
+
+            Files.writeString(file, "clusterTest=false");
             assertPlainOk();
         }
 
@@ -386,6 +421,17 @@ final class CheckMigrationDaemonTest {
         }
 
         @Test
+        void one_address_is_a_warning_if_the_old_server_listens_on_all() throws Exception {
+            old.with("bindAddress", "0.0.0.0").restart();
+            invocation.with("listenPort", old.port());
+
+            assertWarning(
+                    "bindAddress: the old server listens on all addresses, but namesrv would listen only on 127.0.0.1; if brokers or clients use another one, set bindAddress=0.0.0.0");
+            invocation.with("bindAddress", "0.0.0.0");
+            assertPlainOk();
+        }
+
+        @Test
         void server_with_accounts_fails_until_the_command_has_one() throws Exception {
             Path accounts = Files.writeString(
                     home.resolve("acl.yml"),
@@ -399,7 +445,7 @@ final class CheckMigrationDaemonTest {
                             + ": access denied: the request needs the signature of an account; if it restricts access, put an account with READ and ADMIN into "
                             + tools + ", and allow this machine in its adminAllowCidrs");
             Files.writeString(tools, "accessKey: operator\nsecretKey: made-up-secret\n");
-            assertPlainOk();
+            assertWarning("aclEnable: the old server has true, but namesrv does not set it");
         }
     }
 }
