@@ -15,9 +15,6 @@ public final class JvmOptionComparator {
     private static final ConfigKey<String> SERIALIZE_TYPE =
             new ConfigKey<>("rocketmq.serialize.type", ValueType.TEXT, "JSON");
 
-    /** The start script of namesrv sets this property. */
-    private static final String NAMESRV_MARKER = "namesrv.compat";
-
     private final Map<String, String> old;
     private final Path oldDirectory;
     private final PathVariables oldVariables;
@@ -30,11 +27,12 @@ public final class JvmOptionComparator {
         old.put(TlsKeys.MODE.name(), effectiveMode(properties, oldVariables));
     }
 
-    /** Returns the TLS mode that a server uses. Apache's server ignores any other spelling than the exact one. */
+    /** Returns the TLS mode that a server uses. Apache's server ignores any spelling other than the exact one. */
     private static String effectiveMode(Map<String, String> properties, PathVariables variables) {
+        boolean isNamesrv = properties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY);
         String text = properties.getOrDefault(TlsKeys.MODE.name(), "");
         return normalize(TlsKeys.MODE, text, variables)
-                .filter(mode -> mode.equals(text) || properties.containsKey(NAMESRV_MARKER))
+                .filter(mode -> mode.equals(text) || isNamesrv)
                 .orElse(TlsKeys.MODE.defaultText());
     }
 
@@ -83,7 +81,7 @@ public final class JvmOptionComparator {
                 boolean enforces = key.equals(TlsKeys.MODE) && ourValue.equalsIgnoreCase(TlsMode.ENFORCING.name());
                 messages.add(found + ", but namesrv has "
                         + (key.isSecret() && !ourValue.isEmpty() ? "another value" : shown(key, ourValue))
-                        + (enforces ? "; remove it from the TLS file if it is there, and " : "; ")
+                        + (enforces ? "; remove it from your JVM options and your TLS file, and " : "; ")
                         + "set this option in JAVA_OPT: -D" + name + "=" + shown(key, oldValue.get()));
             } else if (!ours.containsKey(name)) {
                 String empty = key.equals(TlsKeys.CONFIG_FILE) ? "an empty file" : "an empty value";

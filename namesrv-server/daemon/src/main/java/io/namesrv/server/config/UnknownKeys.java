@@ -85,7 +85,7 @@ final class UnknownKeys {
     private static final Set<String> OFF = Set.of("", "false", "off", "no", "none", "disabled", "permissive", "0");
 
     /** The start script sets this property, so that scripts written for Apache's NameServer find the process. */
-    private static final String COMPATIBILITY_PROPERTY = "namesrv.compat";
+    static final String COMPATIBILITY_PROPERTY = "namesrv.compat";
 
     private static final List<String> NAMES =
             ConfigKeys.ALL.stream().map(ConfigKey::name).toList();

@@ -106,7 +106,7 @@ final class JvmOptionComparatorTest {
             assertThat(compare(old, Map.of())).isEmpty();
             assertThat(compare(old, Map.of(MODE, "enforcing")))
                     .containsExactly(
-                            "tls.server.mode: the old server has permissive, but namesrv has enforcing; remove it from the TLS file if it is there, and set this option in JAVA_OPT: -Dtls.server.mode=permissive");
+                            "tls.server.mode: the old server has permissive, but namesrv has enforcing; remove it from your JVM options and your TLS file, and set this option in JAVA_OPT: -Dtls.server.mode=permissive");
         }
     }
 

@@ -282,7 +282,9 @@ final class MigrationCheckFieldTest {
         options.addAll(List.of(tlsOptions));
 
         assertThat(repair())
-                .contains("the old server has permissive, but namesrv has enforcing; remove it from the TLS file");
+                .contains(
+                        "the old server has permissive, but namesrv has enforcing; remove it from your JVM options and your TLS file");
+        options.remove(tlsOptions[0]);
         Files.writeString(tlsFile, "");
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
     }
