@@ -162,13 +162,16 @@ final class RegisterBrokerOperation {
      */
     private Optional<RegisterBrokerResult> findIdentityConflict() {
         // A broker that has restarted with the same id and address is the same broker, even in another cluster.
-        // The other members may have got their cluster from its provisional entry, so they are not its rivals either.
-        boolean hasDecidedCluster =
-                preceding.isEmpty() && holder != null && holder.isProvisional() && hasSameAddr(holder);
+        // The other members may have got their cluster from its provisional entry, or from a master that has left.
+        // They are then not its rivals either.
+        boolean decidesCluster = preceding.isEmpty()
+                && holder != null
+                && hasSameAddr(holder)
+                && (holder.isProvisional() || !broker.isMaster());
         Stream<BrokerLiveInfo> rivals = members.stream()
                 .filter(member -> member.brokerId() == broker.brokerId()
                         ? !hasSameAddr(member) && broker.hasRole()
-                        : !hasDecidedCluster && !member.clusterName().equals(statedCluster));
+                        : !decidesCluster && !member.clusterName().equals(statedCluster));
         return Stream.concat(rivals, displacedBrokers.stream())
                 .filter(live -> live.state() == BrokerState.ALIVE)
                 .filter(live -> !registration.table().dataVersion().isNewerThan(live.dataVersion()))

@@ -1,6 +1,7 @@
 package io.namesrv.core.route;
 
 import static io.namesrv.core.route.SampleBrokers.BROKER;
+import static io.namesrv.core.route.SampleBrokers.CLUSTER;
 import static io.namesrv.core.route.SampleBrokers.CONNECTION;
 import static io.namesrv.core.route.SampleBrokers.MASTER_ADDR;
 import static io.namesrv.core.route.SampleBrokers.NEXT_VERSION;
@@ -115,6 +116,23 @@ class StickyIdentityTest {
         assertAccepted(slave().cluster(OTHER_CLUSTER));
 
         assertThat(routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(OTHER_CLUSTER);
+    }
+
+    @Test
+    void group_with_two_slaves_moves_back_after_the_wrong_cluster_of_its_master_is_corrected() {
+        RegistrationBuilder secondSlave = slave().id(2).addr(THIRD_ADDR);
+        restart();
+        assertAccepted(slave());
+        assertAccepted(secondSlave);
+        assertAccepted(master().cluster(OTHER_CLUSTER));
+        assertRejected(slave());
+        routes.unregisterBroker(OTHER_CLUSTER, BROKER, MASTER_ADDR, OTHER_CONNECTION);
+
+        assertAccepted(slave());
+        assertAccepted(master());
+        assertAccepted(secondSlave);
+
+        assertThat(routes.clusterInfo().clusterAddrTable()).containsOnlyKeys(CLUSTER);
     }
 
     @Test
