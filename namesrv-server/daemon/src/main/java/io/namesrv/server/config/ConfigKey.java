@@ -127,7 +127,7 @@ public final class ConfigKey<T> {
         return effect;
     }
 
-    boolean isSecret() {
+    public boolean isSecret() {
         return secret;
     }
 

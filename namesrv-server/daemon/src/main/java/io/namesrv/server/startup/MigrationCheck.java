@@ -45,16 +45,26 @@ import java.util.stream.Stream;
 final class MigrationCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String KV_PATH = ConfigKeys.KV_CONFIG_PATH.name();
+    private static final String STORE_PATH = ConfigKeys.CONFIG_STORE_PATH.name();
     private static final String SAVE_AGAIN =
             "back up this file, make sure that the old server can write it, and save any setting again with mqadmin updateKvConfig";
+    private static final String DELETE_KEY =
+            "back up this file, delete that key with mqadmin deleteKvConfig, and set it again after the switch";
 
     /** The settings that a wrong file would lose too. They are only warnings, because a migration can change them. */
-    private static final List<ConfigKey<?>> ACCESS_AND_MODES = List.of(
+    private static final List<ConfigKey<?>> ACCESS_AND_FEATURES = List.of(
             ConfigKeys.BIND_ADDRESS,
             ConfigKeys.ACL_ENABLE,
             ConfigKeys.ADMIN_ALLOW_CIDRS,
             ConfigKeys.BROKER_ALLOW_CIDRS,
             ConfigKeys.CLIENT_ALLOW_CIDRS,
+            ConfigKeys.ADMIN_TOKEN,
+            ConfigKeys.ADMIN_TOKEN_FILE,
+            ConfigKeys.ADDRESS_VIEWS_FILE,
+            ConfigKeys.NSADDR_LIST,
+            ConfigKeys.NSADDR_FILE,
+            ConfigKeys.NSADDR_DNS,
+            ConfigKeys.METRICS_PORT,
             ConfigKeys.CLUSTER_TEST,
             ConfigKeys.ENABLE_CONTROLLER_IN_NAMESRV);
 
@@ -78,6 +88,13 @@ final class MigrationCheck {
         try {
             ListeningJvm old = ListeningJvm.listeningOn(address, ProcessHandle.allProcesses());
             process = Optional.of(old.handle());
+            if (!old.handle()
+                    .info()
+                    .user()
+                    .equals(ProcessHandle.current().info().user())) {
+                warnings.accept("the old server runs as another user, who can have another home directory and other"
+                        + " file permissions; run this command as the server's user");
+            }
             var options = new JvmOptionComparator(old.properties(), old.environment(), old.directory());
             options.compare(properties, environment, config).forEach(errors);
             compareAddress();
@@ -117,10 +134,9 @@ final class MigrationCheck {
             if (namesrv.isPresent()) {
                 settings = server.settings().join();
             }
-            compareSettings(
-                    settings,
-                    old.file(settings.getOrDefault(ConfigKeys.CONFIG_STORE_PATH.name(), "")),
-                    namesrv.isPresent());
+            Path oldFile = old.file(settings.getOrDefault(STORE_PATH, ""));
+            compareSettings(settings, oldFile, namesrv.isPresent());
+            compareStorePath(oldFile);
             String path = settings.get(KV_PATH);
             if (path == null) {
                 throw new IOException(address + " reports no " + KV_PATH + "; set listenPort to a name server's port");
@@ -160,12 +176,24 @@ final class MigrationCheck {
                         + "set " + key + "=" + value));
         // Unlike Apache's server, namesrv also reads its environment and a default file.
         boolean otherSource = otherFile || isNamesrv;
-        for (ConfigKey<?> key : ACCESS_AND_MODES) {
+        for (ConfigKey<?> key : ACCESS_AND_FEATURES) {
             String value = oldSettings.getOrDefault(key.name(), "");
             if (otherSource && !value.isEmpty() && !config.isSet(key) && !value.equals(ours.displayValue(key.name()))) {
-                warnings.accept(key.name() + ": the old server has " + value + ", but namesrv does not set it"
+                String shown = key.isSecret() ? ConfigKey.SECRET_PLACEHOLDER : value;
+                warnings.accept(key.name() + ": the old server has " + shown + ", but namesrv does not set it"
                         + (otherFile ? "; the old server's file is " + oldFile : ""));
             }
+        }
+    }
+
+    /** Apache's server writes the path of {@code -c} into its file. If it is relative, it depends on that server's directory. */
+    private void compareStorePath(Path oldFile) {
+        Path ourFile = config.get(ConfigKeys.CONFIG_STORE_PATH);
+        if (!ourFile.isAbsolute() && loaded.file().filter(ourFile::equals).isEmpty()) {
+            errors.accept(STORE_PATH + ": the old server saves run-time changes in " + oldFile
+                    + ", but namesrv has the relative path " + ourFile + " ("
+                    + loaded.configValues().source(STORE_PATH) + "); "
+                    + repair(ConfigKeys.CONFIG_STORE_PATH, oldFile));
         }
     }
 
@@ -191,9 +219,7 @@ final class MigrationCheck {
         if (!served.equals(saved)) {
             // Saving again would not help if the server cannot store a text, and can garble the file.
             String repair = keyOutsideOfAscii(served, saved)
-                    .map(
-                            key -> "its locale may garble " + key
-                                    + ", so back up this file, delete that key with mqadmin deleteKvConfig, and set it again after the switch")
+                    .map(key -> "its locale may garble " + key + ", so " + DELETE_KEY)
                     .orElse(SAVE_AGAIN);
             errors.accept(
                     KV_PATH + ": the old server's key/value settings differ from its file " + oldFile + "; " + repair);
@@ -202,14 +228,21 @@ final class MigrationCheck {
         String difference = served.isEmpty()
                 ? "the old server has no key/value settings, but namesrv would load those in " + ourFile
                 : "the old server's key/value settings are in " + oldFile + ", but namesrv " + describe(ourFile, ours);
-        String otherRepair = served.isEmpty()
-                ? "move that file away"
-                : "namesrv cannot use the old server's path, so copy its file, and set " + KV_PATH
-                        + " to the full path of the copy";
-        errors.accept(KV_PATH + ": " + difference + " (" + loaded.configValues().source(KV_PATH) + "); "
-                + ConfigFormatter.line(ConfigKeys.KV_CONFIG_PATH, oldFile)
-                        .map(line -> "set " + line)
-                        .orElse(otherRepair));
+        String repair = served.isEmpty()
+                ? setTo(ConfigKeys.KV_CONFIG_PATH, oldFile).orElse("move that file away")
+                : repair(ConfigKeys.KV_CONFIG_PATH, oldFile);
+        errors.accept(KV_PATH + ": " + difference + " (" + loaded.configValues().source(KV_PATH) + "); " + repair);
+    }
+
+    /** Returns the advice that makes namesrv use a file of the old server, or a copy of it. */
+    private static String repair(ConfigKey<Path> key, Path oldFile) {
+        return setTo(key, oldFile)
+                .orElse("namesrv cannot use the old server's path, so copy its file, and set " + key.name()
+                        + " to the full path of the copy");
+    }
+
+    private static Optional<String> setTo(ConfigKey<Path> key, Path file) {
+        return ConfigFormatter.line(key, file).map(line -> "set " + line);
     }
 
     /** Names a served key that is not saved as it is, and has characters outside of ASCII. */

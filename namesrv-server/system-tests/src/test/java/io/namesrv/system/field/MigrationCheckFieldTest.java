@@ -71,12 +71,14 @@ final class MigrationCheckFieldTest {
     private Path home;
     private Path conf;
     private Path file;
+    private Path oldDirectory;
 
     @BeforeEach
     void create_the_file() throws IOException {
         directory = directory.toRealPath();
         home = Files.createDirectory(directory.resolve("home"));
         conf = Files.createDirectory(directory.resolve("conf"));
+        oldDirectory = Files.createDirectory(directory.resolve("bin"));
         file = conf.resolve("namesrv.properties");
         Files.writeString(file, "listenPort=" + port + "\nadminPort=0\n");
         options.add("-Duser.home=" + home);
@@ -93,9 +95,8 @@ final class MigrationCheckFieldTest {
         List<String> command =
                 programs.command(programs.createHome("home"), "-Xmx256m", "org.apache.rocketmq.namesrv.NamesrvStartup");
         command.remove("-Dtls.server.mode=disabled");
-        command.addAll(List.of("-c", "../conf/namesrv.properties"));
-        Path bin = Files.createDirectory(directory.resolve("bin"));
-        old = processes.add(ChildProcess.start("apache", bin, Map.of("LC_ALL", oldLocale), command));
+        command.addAll(List.of("-c", oldDirectory.relativize(file).toString()));
+        old = processes.add(ChildProcess.start("apache", oldDirectory, Map.of("LC_ALL", oldLocale), command));
         old.awaitOutput(STARTED, LIMIT);
     }
 
@@ -218,6 +219,18 @@ final class MigrationCheckFieldTest {
     }
 
     @Test
+    void relative_path_that_a_run_time_change_has_written_fails_until_the_printed_line_is_added() throws Exception {
+        oldDirectory = directory;
+        startApache("");
+        saveOrderConfiguration();
+        ApachePeers.of(version, directory, "127.0.0.1:" + port)
+                .mqadmin("updateNamesrvConfig", "-k", "orderMessageEnable", "-v", "true");
+
+        assertThat(repair()).contains("set configStorePath=" + file + "\n");
+        assertThatNamesrvPassesAndServesTheOrderConfiguration();
+    }
+
+    @Test
     void settings_that_the_server_could_not_save_fail_until_it_saves_them() throws Exception {
         Path obstacle = Files.createFile(directory.resolve("data"));
         startApache("kvConfigPath=" + obstacle + "/kvConfig.json");
@@ -289,12 +302,26 @@ final class MigrationCheckFieldTest {
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
     }
 
-    @Test
-    void another_user_fails() throws Exception {
+    private void runCommandsAsAnotherUser() throws IOException {
         assumeTrue(System.getProperty("user.name").equals("root"), "only root can change the user");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
-        startApache("");
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx"));
         launcher.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
+    }
+
+    @Test
+    void root_gets_a_warning_beside_the_server_of_another_user() throws Exception {
+        runCommandsAsAnotherUser();
+        mqnamesrv(home).awaitOutput(STARTED, LIMIT);
+        launcher.clear();
+
+        assertThat(check(0)).startsWith("warning: the old server runs as another user, ");
+    }
+
+    @Test
+    void another_user_fails() throws Exception {
+        runCommandsAsAnotherUser();
+        startApache("");
 
         assertThat(check(65))
                 .contains(":" + port + " is not visible; run this command as the server's user and group\n");

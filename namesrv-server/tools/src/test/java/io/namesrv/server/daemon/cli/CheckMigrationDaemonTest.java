@@ -261,6 +261,24 @@ final class CheckMigrationDaemonTest {
         }
 
         @Test
+        void relative_path_for_run_time_changes_fails() throws Exception {
+            // Apache's server writes the path of its option -c into that file when it saves a change.
+            Files.writeString(file, "configStorePath=conf/ours.properties");
+
+            assertErrorAndRepair(
+                    "configStorePath: the old server saves run-time changes in " + file
+                            + ", but namesrv has the relative path conf/ours.properties (file " + file + ":1); ",
+                    "configStorePath=" + file);
+        }
+
+        @Test
+        void relative_path_of_the_option_c_passes() throws Exception {
+            file = Path.of("").toRealPath().relativize(file);
+
+            assertPlainOk();
+        }
+
+        @Test
         void backslashes_are_literal_in_the_response_and_escaped_in_the_repair() throws Exception {
             oldKeyValues = home.resolve("D:\\users\\kv.json");
             settings.put("kvConfigPath", oldKeyValues.toString());
@@ -322,6 +340,15 @@ final class CheckMigrationDaemonTest {
 
             Files.writeString(file, "enableControllerInNamesrv=false");
             assertPlainOk();
+        }
+
+        @Test
+        void token_in_the_other_file_of_the_old_server_is_not_printed() throws Exception {
+            Path oldFile = Files.createFile(home.resolve("old.properties"));
+            settings.putAll(Map.of("configStorePath", oldFile.toString(), "adminToken", "made-up-token"));
+
+            assertWarning("adminToken: the old server has ***, but namesrv does not set it; the old server's file is "
+                    + oldFile);
         }
 
         @Test
@@ -429,6 +456,15 @@ final class CheckMigrationDaemonTest {
                     "bindAddress: the old server listens on all addresses, but namesrv would listen only on 127.0.0.1; if brokers or clients use another one, set bindAddress=0.0.0.0");
             invocation.with("bindAddress", "0.0.0.0");
             assertPlainOk();
+        }
+
+        @Test
+        void views_that_only_the_old_server_has_are_a_warning() throws Exception {
+            Path views = Files.writeString(home.resolve("views.yml"), "views: []\n");
+            old.with("addressViewsFile", views).restart();
+            invocation.with("listenPort", old.port());
+
+            assertWarning("addressViewsFile: the old server has " + views + ", but namesrv does not set it");
         }
 
         @Test
