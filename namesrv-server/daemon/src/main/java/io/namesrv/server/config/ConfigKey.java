@@ -127,7 +127,7 @@ public final class ConfigKey<T> {
         return effect;
     }
 
-    public boolean isSecret() {
+    boolean isSecret() {
         return secret;
     }
 

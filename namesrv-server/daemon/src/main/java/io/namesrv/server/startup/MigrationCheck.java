@@ -58,7 +58,6 @@ final class MigrationCheck {
             ConfigKeys.ADMIN_ALLOW_CIDRS,
             ConfigKeys.BROKER_ALLOW_CIDRS,
             ConfigKeys.CLIENT_ALLOW_CIDRS,
-            ConfigKeys.ADMIN_TOKEN,
             ConfigKeys.ADMIN_TOKEN_FILE,
             ConfigKeys.ADDRESS_VIEWS_FILE,
             ConfigKeys.NSADDR_LIST,
@@ -179,8 +178,7 @@ final class MigrationCheck {
         for (ConfigKey<?> key : ACCESS_AND_FEATURES) {
             String value = oldSettings.getOrDefault(key.name(), "");
             if (otherSource && !value.isEmpty() && !config.isSet(key) && !value.equals(ours.displayValue(key.name()))) {
-                String shown = key.isSecret() ? ConfigKey.SECRET_PLACEHOLDER : value;
-                warnings.accept(key.name() + ": the old server has " + shown + ", but namesrv does not set it"
+                warnings.accept(key.name() + ": the old server has " + value + ", but namesrv does not set it"
                         + (otherFile ? "; the old server's file is " + oldFile : ""));
             }
         }

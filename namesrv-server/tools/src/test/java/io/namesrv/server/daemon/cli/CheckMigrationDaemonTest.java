@@ -343,15 +343,6 @@ final class CheckMigrationDaemonTest {
         }
 
         @Test
-        void token_in_the_other_file_of_the_old_server_is_not_printed() throws Exception {
-            Path oldFile = Files.createFile(home.resolve("old.properties"));
-            settings.putAll(Map.of("configStorePath", oldFile.toString(), "adminToken", "made-up-token"));
-
-            assertWarning("adminToken: the old server has ***, but namesrv does not set it; the old server's file is "
-                    + oldFile);
-        }
-
-        @Test
         void cluster_test_mode_fails_until_it_is_turned_off() throws Exception {
             settings.put("clusterTest", "true");
             Files.writeString(file, "clusterTest=true");
