@@ -31,6 +31,30 @@ case ${1-},${2-} in
         ;;
 esac
 
+# Sets java and java_version. The runtime of the distribution has priority, because JAVA_HOME often selects Java 8 for a broker.
+find_java() {
+    java_version=
+    java=${lib:+${lib%/lib}/runtime/bin/java}
+    [ ! -x "$java" ] || return 0
+    or_runtime="or use the archive that contains a Java runtime"
+    java=
+    if [ -n "${JAVA_HOME-}" ]; then
+        java=$JAVA_HOME/bin/java
+        [ -x "$java" ] || { warn "JAVA_HOME is $JAVA_HOME, but there is no $java; using the java on the PATH" && java=; }
+    fi
+    [ -n "$java" ] || java=$(command -v java) || { warn "no java found: set JAVA_HOME to Java 17 or later, $or_runtime" && exit 1; }
+
+    release=$(dirname "$(dirname "$(readlink -f "$java")")")/release
+    [ ! -r "$release" ] || while IFS='="' read -r key _ version _; do
+        [ "$key" != JAVA_VERSION ] || java_version=$version
+    done <"$release"
+    # The file can be missing, and java can be a wrapper or belong to the JRE in a JDK 8. With -fullversion, java starts no JVM.
+    [ -n "$java_version" ] || java_version=$("$java" -fullversion </dev/null 2>&1 | sed -n 's/.* full version "\([^"+-]*\).*/\1/p')
+    case ${java_version%%[!0-9]*} in
+        [1-9] | 1[0-6]) warn "Java 17 or later is needed, but $java is $java_version (set JAVA_HOME, $or_runtime)" && exit 1 ;;
+    esac
+}
+
 # Prints the class path: the jars of this project, then the libraries, then $CLASSPATH. The order must not depend on the
 # locale, because a class data archive is only valid for the class path that it was made with. With the argument
 # "short", a wildcard replaces the libraries. The JVM expands it in any order.
@@ -310,6 +334,8 @@ supported_options() {
 }
 
 if [ -z "$lib" ]; then
+    # mqnamesrv checks Java before the first build, because Maven would fail with an unclear message.
+    [ "${1-}" != --check-java ] || { find_java && exit 0; }
     warn "no namesrv-server jar in $install_dir/lib; run mqnamesrv, or mvn package in a checkout"
     exit 1
 fi
