@@ -43,6 +43,8 @@ reboot_starts_namesrv_in_the_old_unit() {
 }
 
 production_setup_replaces_the_old_unit() {
+    # Apache's server ran without this file, so step 3 has turned the setting off. Only a changed value shows that it is copied.
+    sed -i /^orderMessageEnable=false/d /etc/rocketmq/namesrv.properties
     install_service
     production '2. Stop the previous server' 1
     start_service
