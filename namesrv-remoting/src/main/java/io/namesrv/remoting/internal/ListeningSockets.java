@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** Finds the process that listens on a TCP port. Works only on Linux, and finds nothing elsewhere. */
 public final class ListeningSockets {
     private static final String LISTENING = "0A";
+    private static final String HALF_OPEN = "03";
 
     private ListeningSockets() {}
 
@@ -75,10 +76,14 @@ public final class ListeningSockets {
         return sockets;
     }
 
-    /** The kernel lists the listening sockets first. The rest, one line for each connection, can take seconds to read. */
+    /**
+     * The kernel lists the listening sockets first. The rest, one line for each connection, can take seconds to read.
+     * Linux 3.x lists the half-open connections of a listening socket directly after it.
+     */
     static Stream<String[]> listeningRows(Stream<String> table) {
         return table.skip(1)
                 .map(line -> line.strip().split(" +", -1))
+                .filter(columns -> !columns[3].equals(HALF_OPEN))
                 .takeWhile(columns -> columns[3].equals(LISTENING));
     }
 

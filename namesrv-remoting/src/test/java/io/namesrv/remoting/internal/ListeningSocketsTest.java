@@ -47,4 +47,19 @@ final class ListeningSocketsTest {
                 .containsExactly("00000000:2694", "0100007F:4DA4");
         assertThat(readConnections).hasValue(1);
     }
+
+    @Test
+    void half_open_connections_of_linux_3_hide_no_listener() {
+        Stream<String> table = Stream.of(
+                "  sl  local_address rem_address   st",
+                "   0: 00000000:0016 00000000:0000 0A",
+                "   1: 0100000A:0016 0200000A:C350 03",
+                "   2: 0100000A:0016 0200000A:C351 03",
+                "   3: 00000000:2694 00000000:0000 0A",
+                "   4: 0100000A:2694 0200000A:C352 01",
+                "unreadable");
+
+        assertThat(ListeningSockets.listeningRows(table).map(columns -> columns[1]))
+                .containsExactly("00000000:0016", "00000000:2694");
+    }
 }
