@@ -53,6 +53,11 @@ record ListeningJvm(
      * @throws IOException if there is no such JVM, or it is not visible; the message names the cause and the remedy
      */
     static ListeningJvm listeningOn(String address, Stream<ProcessHandle> candidates) throws IOException {
+        return listeningOn(address, candidates, Path.of("/"));
+    }
+
+    /** Takes the root directory of this process. A server with another one runs in a container. */
+    static ListeningJvm listeningOn(String address, Stream<ProcessHandle> candidates, Path root) throws IOException {
         if (!ListeningSockets.isVisible(ProcessHandle.current())) {
             throw new IOException("this system does not show processes in /proc; compare the settings by hand");
         }
@@ -70,8 +75,7 @@ record ListeningJvm(
                 .orElseThrow(() -> new IOException("the process that listens on " + address
                         + " is not visible; run this command as the server's user and group"));
         Path proc = Path.of("/proc", Long.toString(handle.pid()));
-        if (!read(proc.resolve("comm")).startsWith("java")
-                || !FileOperations.isSameFile(proc.resolve("root"), Path.of("/"))) {
+        if (!read(proc.resolve("comm")).startsWith("java") || !FileOperations.isSameFile(proc.resolve("root"), root)) {
             throw new IOException("process " + handle.pid() + " listens on " + address
                     + ", but it is not Java or runs in a container; for containers, see docs/migrate-containers.md");
         }

@@ -124,6 +124,17 @@ final class ListeningJvmTest {
     }
 
     @Test
+    void java_with_another_root_directory_fails() throws Exception {
+        try (DaemonProcess process = start(JAVA, Map.of())) {
+            assertThatIOException()
+                    .isThrownBy(() -> ListeningJvm.listeningOn(address, ProcessHandle.allProcesses(), directory))
+                    .withMessage(
+                            "process " + process.pid() + " listens on " + address
+                                    + ", but it is not Java or runs in a container; for containers, see docs/migrate-containers.md");
+        }
+    }
+
+    @Test
     void link_to_java_with_a_version_in_its_name_is_found() throws Exception {
         try (DaemonProcess process = start(Files.createSymbolicLink(directory.resolve("java17"), JAVA), Map.of())) {
             assertThat(find().handle().pid()).isEqualTo(process.pid());
