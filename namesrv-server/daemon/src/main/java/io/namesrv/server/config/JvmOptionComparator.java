@@ -25,6 +25,19 @@ public final class JvmOptionComparator {
         this.oldDirectory = directory;
         this.oldVariables = new PathVariables(properties, environment);
         old.put(TlsKeys.MODE.name(), effectiveMode(properties, oldVariables));
+        if (!properties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY)) {
+            List.of(TlsKeys.ENABLE, TlsKeys.TEST_MODE, TlsKeys.VERIFY_CLIENT, TlsKeys.VERIFY_SERVER)
+                    .forEach(key -> replaceIfIgnored(key, "false"));
+            replaceIfIgnored(TlsKeys.CLIENT_AUTH, "none");
+        }
+    }
+
+    /** Apache's server removes no blanks, quotes or comments, and uses the fallback for a value that has them. */
+    private void replaceIfIgnored(ConfigKey<?> key, String fallback) {
+        String text = old.getOrDefault(key.name(), "");
+        normalize(key, text, oldVariables)
+                .filter(value -> !value.equalsIgnoreCase(text))
+                .ifPresent(value -> old.put(key.name(), fallback));
     }
 
     /** Returns the TLS mode that a server uses. Apache's server ignores any spelling other than the exact one. */
@@ -53,6 +66,10 @@ public final class JvmOptionComparator {
         boolean withoutTls =
                 oldServerHas(TlsKeys.MODE, TlsMode.DISABLED.name()) && !oldServerHas(TlsKeys.ENABLE, "true");
         List<ConfigKey<?>> keys = new ArrayList<>(withoutTls ? List.of(TlsKeys.MODE, TlsKeys.ENABLE) : TlsKeys.ALL);
+        old.keySet().stream()
+                .filter(name -> name.startsWith("javax.net.ssl.") && !withoutTls)
+                .sorted()
+                .forEach(name -> keys.add(jdkTlsKey(name)));
         keys.add(SERIALIZE_TYPE);
         ConfigKeys.ALL.stream()
                 .filter(key -> key.defaultProperty().isPresent() && !key.equals(ConfigKeys.ROCKETMQ_HOME))
@@ -93,6 +110,16 @@ public final class JvmOptionComparator {
             }
         }
         return messages;
+    }
+
+    /** Declares an option of the JDK's TLS, such as the trust store that counts if no file of authorities is set. */
+    private ConfigKey<?> jdkTlsKey(String name) {
+        // NONE means a store without a file, such as a hardware token.
+        if (name.endsWith("Store") && !"NONE".equals(old.get(name))) {
+            return new ConfigKey<>(name, ValueType.OPTIONAL_PATH, "");
+        }
+        ConfigKey<String> key = new ConfigKey<>(name, ValueType.TEXT, "");
+        return name.matches(".*Store(Type|Provider)?") ? key : key.secret();
     }
 
     private boolean losesNothing(ConfigKey<?> key, String oldValue, String ourValue) {

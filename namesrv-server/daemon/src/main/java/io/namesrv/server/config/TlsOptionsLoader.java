@@ -70,6 +70,17 @@ public final class TlsOptionsLoader {
                 .load(systemProperties, warnings);
     }
 
+    /** Returns the texts of the settings with their sources. They can be incomplete if {@link #load} would fail. */
+    static RawSettings rawSettings(Map<String, String> systemProperties, Map<String, String> environment) {
+        var loader = new TlsOptionsLoader(new PathVariables(systemProperties, environment), name -> false);
+        try {
+            loader.read(systemProperties);
+        } catch (ConfigException ignored) {
+            // The caller has already loaded the options, and has reported their errors.
+        }
+        return loader.values;
+    }
+
     private TlsOptions load(Map<String, String> systemProperties, Consumer<String> warnings) throws IOException {
         try {
             TlsOptions options = read(systemProperties);

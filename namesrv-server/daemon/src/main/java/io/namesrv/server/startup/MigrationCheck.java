@@ -4,6 +4,7 @@ import io.namesrv.remoting.internal.ListeningSockets;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.remoting.tls.internal.TlsProbe;
 import io.namesrv.server.client.ServerDescription;
 import io.namesrv.server.config.ConfigFormatter;
 import io.namesrv.server.config.ConfigKey;
@@ -11,6 +12,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.JvmOptionComparator;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.config.TlsComparator;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.peer.compare.CompareOptions;
@@ -23,6 +25,7 @@ import io.namesrv.server.route.kv.KVConfigFile;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,8 +97,15 @@ final class MigrationCheck {
                 warnings.accept("the old server runs as another user, who can have another home directory and other"
                         + " file permissions; run this command as the server's user");
             }
-            var options = new JvmOptionComparator(old.properties(), old.environment(), old.directory());
-            options.compare(properties, environment, config).forEach(errors);
+            InetSocketAddress server = HostPort.parse(address).orElseThrow();
+            var tlsSettings = new TlsComparator(
+                    new TlsProbe(new InetSocketAddress(server.getHostString(), server.getPort()), TIMEOUT),
+                    old.properties());
+            var options =
+                    new JvmOptionComparator(tlsSettings.effectiveProperties(), old.environment(), old.directory());
+            List<String> differences = options.compare(properties, environment, config);
+            // A lost option would be reported a second time, by its effect.
+            (differences.isEmpty() ? tlsSettings.compare(tls, properties, environment) : differences).forEach(errors);
             compareAddress();
             if (options.oldServerEnforcesTls()
                     && !tls.outgoing()

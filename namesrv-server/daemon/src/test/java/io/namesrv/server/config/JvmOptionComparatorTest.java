@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.NeedsPosix;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class JvmOptionComparatorTest {
     private static final String MODE = "tls.server.mode";
@@ -116,6 +120,55 @@ final class JvmOptionComparatorTest {
                 .singleElement()
                 .asString()
                 .endsWith(" -Dtls.server.mode=enforcing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tls.server.need.client.auth, require, none",
+        "tls.server.authClient, true, false",
+        "tls.client.authServer, true, false",
+        "tls.test.mode.enable, true, false",
+        "tls.enable, true, false"
+    })
+    void value_with_blanks_or_quotes_counts_as_apaches_server_reads_it(String name, String value, String effective) {
+        for (String text : List.of(value + "\r", '"' + value + '"')) {
+            assertThat(compare(Map.of(name, text), Map.of(name, text)))
+                    .containsExactly(name + ": the old server has " + effective + ", but namesrv has " + value
+                            + "; set this option in JAVA_OPT: -D" + name + "=" + effective);
+            assertThat(compare(Map.of(name, text), Map.of(name, effective))).isEmpty();
+            assertThat(compare(Map.of(name, text, "namesrv.compat", "any"), Map.of(name, text)))
+                    .isEmpty();
+        }
+        assertThat(compare(Map.of(name, value.toUpperCase(Locale.ROOT)), Map.of(name, value)))
+                .isEmpty();
+    }
+
+    @Test
+    @NeedsPosix
+    void options_of_the_jdks_tls_are_compared_without_showing_passwords() throws Exception {
+        Files.createDirectory(directory.resolve("bin"));
+        Path store = Files.createFile(directory.resolve("trust.jks"));
+        Map<String, String> old = new HashMap<>(Map.of(
+                "javax.net.ssl.keyStore", "NONE",
+                "javax.net.ssl.keyStorePassword", "first",
+                "javax.net.ssl.trustStore", "../trust.jks",
+                "javax.net.ssl.trustStorePassword", "second",
+                "javax.net.ssl.trustStoreType", "JKS"));
+        Map<String, String> ours = new HashMap<>(old);
+        ours.put("javax.net.ssl.trustStore", store.toString());
+
+        assertThat(compare(old, Map.of()))
+                .noneMatch(message -> message.contains("first") || message.contains("second"))
+                .map(message -> message.replaceFirst(".* JAVA_OPT: -Djavax.net.ssl.", ""))
+                .containsExactly(
+                        "keyStore=NONE",
+                        "keyStorePassword=***",
+                        "trustStore=" + store,
+                        "trustStorePassword=***",
+                        "trustStoreType=JKS");
+        assertThat(compare(old, ours)).isEmpty();
+        old.put(MODE, "disabled");
+        assertThat(compare(old, Map.of(MODE, "disabled"))).isEmpty();
     }
 
     @Test

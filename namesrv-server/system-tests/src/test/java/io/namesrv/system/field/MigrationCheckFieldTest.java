@@ -5,156 +5,27 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.namesrv.core.testing.FreePorts;
-import io.namesrv.server.support.MutualTls;
 import io.namesrv.system.peers.ApachePeers;
-import io.namesrv.system.peers.BuildPaths;
-import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
-import io.namesrv.system.peers.NamesrvAddress;
-import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
-import io.namesrv.system.support.Distribution;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Runs {@code check-config --migration} beside Apache's name server, applies the repairs that it prints, and replaces the
- * server. Apache's server starts in {@code bin}, the check runs in {@code conf}, and namesrv starts in the home directory.
- */
+/** Tests {@code check-config --migration} beside Apache's name server. {@link MigrationTlsFieldTest} covers TLS. */
 @Tag("field")
 @ParameterizedClass
 @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
-final class MigrationCheckFieldTest {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
-    private static final Pattern STARTED = Pattern.compile("The Name Server boot success");
-    private static final String ORDERS = "ORDER_TOPIC_CONFIG";
-
-    @Parameter
-    private String version = "";
-
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
-    private Path directory;
-
-    private final Processes processes = new Processes();
-    private final int port = FreePorts.forServer();
-    private final List<String> options = new ArrayList<>();
-    private final List<String> launcher = new ArrayList<>();
-    private Callable<Socket> connector = new NamesrvAddress(port, false)::connect;
-    private String oldLocale = "C.UTF-8";
-
-    @SuppressWarnings("NullAway.Init") // each test starts it with its own settings
-    private ChildProcess old;
-
-    private Path home;
-    private Path conf;
-    private Path file;
-    private Path oldDirectory;
-
-    @BeforeEach
-    void create_the_file() throws IOException {
-        directory = directory.toRealPath();
-        home = Files.createDirectory(directory.resolve("home"));
-        conf = Files.createDirectory(directory.resolve("conf"));
-        oldDirectory = Files.createDirectory(directory.resolve("bin"));
-        file = conf.resolve("namesrv.properties");
-        Files.writeString(file, "listenPort=" + port + "\nadminPort=0\n");
-        options.add("-Duser.home=" + home);
-    }
-
-    @AfterEach
-    void stop_all_processes() {
-        processes.close();
-    }
-
-    private void startApache(String settings, String... jvmOptions) throws Exception {
-        Files.writeString(file, settings + "\n", APPEND);
-        ApachePeers programs = ApachePeers.allPrograms(version, directory, "").withJvmOptions(jvmOptions);
-        List<String> command =
-                programs.command(programs.createHome("home"), "-Xmx256m", "org.apache.rocketmq.namesrv.NamesrvStartup");
-        command.remove("-Dtls.server.mode=disabled");
-        command.addAll(List.of("-c", oldDirectory.relativize(file).toString()));
-        old = processes.add(ChildProcess.start("apache", oldDirectory, Map.of("LC_ALL", oldLocale), command));
-        old.awaitOutput(STARTED, LIMIT);
-    }
-
-    private RawQuery.Response send(RawQuery query) throws Exception {
-        try (Socket socket = connector.call()) {
-            return query.send(socket);
-        }
-    }
-
-    private void saveOrderConfiguration() throws Exception {
-        assertThat(send(RawQuery.of(PUT_KV_CONFIG, Map.of("namespace", ORDERS, "key", "orders", "value", "a:8")))
-                        .code())
-                .isZero();
-    }
-
-    private ChildProcess mqnamesrv(Path workingDirectory, String... arguments) {
-        List<String> command = new ArrayList<>(launcher);
-        command.add(Distribution.root().resolve("bin/mqnamesrv").toString());
-        command.addAll(List.of(arguments));
-        command.addAll(List.of("-c", file.toString()));
-        Map<String, String> environment = Map.of(
-                "PATH", System.getenv("PATH"),
-                "JAVA_HOME", BuildPaths.jdk().toString(),
-                "JAVA_OPT", String.join(" ", options));
-        return processes.add(ChildProcess.start("mqnamesrv", workingDirectory, environment, command));
-    }
-
-    private String check(int exitCode) throws Exception {
-        ChildProcess check = mqnamesrv(conf, "check-config", "--migration");
-        assertThat(check.awaitExit(LIMIT)).as(check.output()).isEqualTo(exitCode);
-        return check.output();
-    }
-
-    private static List<String> find(String regex, String output) {
-        return Pattern.compile(regex)
-                .matcher(output)
-                .results()
-                .map(match -> match.group(1))
-                .toList();
-    }
-
-    /** Asserts that the check fails, and applies the settings and options that it prints. Returns its output. */
-    private String repair() throws Exception {
-        String output = check(65);
-        for (String line : find("(?:;|, or) set (\\w+=.*)", output)) {
-            Files.writeString(file, line + "\n", APPEND);
-        }
-        options.addAll(find(" JAVA_OPT: (.*)", output));
-        return output;
-    }
-
-    private void assertThatNamesrvPassesAndServesTheOrderConfiguration() throws Exception {
-        assertThat(check(0)).containsPattern("\nok(: no errors)?\n$");
-        old.kill();
-        mqnamesrv(home).awaitOutput(STARTED, LIMIT);
-        assertThat(send(RawQuery.keyValue(ORDERS, "orders")).header()).contains("\"value\":\"a:8\"");
-    }
-
+final class MigrationCheckFieldTest extends MigrationFixture {
     @Test
     void usual_server_passes_with_and_without_an_order_configuration_until_it_stops() throws Exception {
         startApache("orderMessageEnable=true\nserverWorkerThreads=4");
@@ -253,52 +124,6 @@ final class MigrationCheckFieldTest {
 
         assertThat(check(65)).contains("may garble the key note of the namespace own, ", "mqadmin deleteKvConfig");
         ApachePeers.of(version, directory, "127.0.0.1:" + port).mqadmin("deleteKvConfig", "-s", "own", "-k", "note");
-        assertThatNamesrvPassesAndServesTheOrderConfiguration();
-    }
-
-    @Test
-    void server_that_requires_client_certificates_fails_until_namesrv_has_its_options_and_a_certificate()
-            throws Exception {
-        MutualTls tls = new MutualTls(conf);
-        Map<Boolean, String> lines = tls.properties(true).entrySet().stream()
-                .filter(entry -> !List.of("tls.enable", "tls.config.file", "tls.server.mode")
-                        .contains(entry.getKey()))
-                .map(entry -> entry + "\n")
-                .collect(Collectors.partitioningBy(line -> line.startsWith("tls.client."), Collectors.joining()));
-        Path tlsFile = Files.writeString(conf.resolve("tls.properties"), lines.get(false));
-        connector = () -> tls.context().getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port);
-        startApache("", "-Dtls.server.mode=enforcing", "-Dtls.config.file=../conf/tls.properties");
-        saveOrderConfiguration();
-
-        assertThat(repair())
-                .contains("JAVA_OPT: -Dtls.server.mode=enforcing\n", "JAVA_OPT: -Dtls.config.file=" + tlsFile + "\n");
-        assertThat(check(65))
-                .contains("for a client certificate also tls.client.keyPath and tls.client.certPath\n")
-                .doesNotContain("JAVA_OPT");
-        Files.writeString(tlsFile, lines.get(true), APPEND);
-        assertThatNamesrvPassesAndServesTheOrderConfiguration();
-
-        // The namesrv that now runs is the old server.
-        assertThat(check(0)).matches("capacity .*\nok\n");
-        options.remove("-Dtls.server.mode=enforcing");
-        assertThat(check(65))
-                .contains("JAVA_OPT: -Dtls.server.mode=enforcing\n")
-                .doesNotContain("cannot compare");
-    }
-
-    @Test
-    void enforced_tls_that_the_server_ignores_fails_until_namesrv_accepts_plain_clients_too() throws Exception {
-        Path tlsFile = Files.writeString(conf.resolve("tls.properties"), "tls.server.mode=enforcing\n");
-        String[] tlsOptions = {"-Dtls.server.mode=ENFORCING", "-Dtls.config.file=" + tlsFile};
-        startApache("", tlsOptions);
-        saveOrderConfiguration();
-        options.addAll(List.of(tlsOptions));
-
-        assertThat(repair())
-                .contains(
-                        "the old server has permissive, but namesrv has enforcing; remove it from your JVM options and your TLS file");
-        options.remove(tlsOptions[0]);
-        Files.writeString(tlsFile, "");
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
     }
 

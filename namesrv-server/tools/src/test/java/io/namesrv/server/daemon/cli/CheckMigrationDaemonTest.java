@@ -11,6 +11,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.MutualTls;
@@ -19,6 +20,7 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -236,6 +238,14 @@ final class CheckMigrationDaemonTest {
         }
 
         @Test
+        void namespace_that_only_the_file_of_namesrv_names_is_queried() throws Exception {
+            keyValues.put("own", Map.of("key", "value"));
+            save(defaultKeyValues);
+
+            assertPlainOk();
+        }
+
+        @Test
         void outdated_file_fails_beside_a_server_without_settings() throws Exception {
             keyValues.put("own", Map.of("key", "value"));
             save(defaultKeyValues);
@@ -435,6 +445,21 @@ final class CheckMigrationDaemonTest {
                     .asString()
                     .startsWith("routeOrder: the old server has name, but namesrv has apache (default); ");
             Files.writeString(file, "routeOrder=name", APPEND);
+            assertPlainOk();
+        }
+
+        @Test
+        void certificate_that_only_namesrv_requires_fails_only_with_the_flag() throws Exception {
+            Map<String, String> tls = new HashMap<>(new MutualTls(home).properties(true));
+            tls.keySet().removeAll(List.of("tls.server.mode", "tls.enable", "tls.server.authClient"));
+            tls.forEach(invocation::property);
+            tls.remove("tls.server.need.client.auth");
+            old.with(TlsOptionsLoader.load(tls, Map.of(), warning -> {})).restart();
+            invocation.with("listenPort", old.port());
+
+            assertThat(errors()).singleElement().asString().endsWith(" JAVA_OPT: -Dtls.server.need.client.auth=none");
+            assertThat(invocation.run("check-config").exitCode()).isZero();
+            invocation.property("tls.server.need.client.auth", "none");
             assertPlainOk();
         }
 

@@ -1,0 +1,169 @@
+package io.namesrv.server.config;
+
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.remoting.tls.TlsOptions;
+import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
+import io.namesrv.remoting.tls.internal.TlsProbe;
+import io.namesrv.server.file.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.Principal;
+import java.security.cert.CertificateEncodingException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Finds the TLS settings with which this process would lock out a client of a running server. It tests that server,
+ * because Apache's server ignores some values, and because its TLS file can have changed since its start.
+ */
+public final class TlsComparator {
+    private static final int CERTIFICATE_BYTES_MAX = 1 << 20;
+
+    private final TlsProbe oldServer;
+    private final Map<String, String> oldProperties;
+
+    /** Creates a comparator for the old server with these system properties. */
+    public TlsComparator(TlsProbe oldServer, Map<String, String> oldProperties) {
+        this.oldServer = oldServer;
+        this.oldProperties = oldProperties;
+    }
+
+    /** Returns the old server's system properties, with the protocols and cipher suites that it really accepts. */
+    public Map<String, String> effectiveProperties() throws IOException {
+        Map<String, String> effective = new HashMap<>(oldProperties);
+        for (ConfigKey<List<String>> key : List.of(TlsKeys.PROTOCOLS, TlsKeys.CIPHERS)) {
+            try {
+                String text = key.normalize(oldProperties.getOrDefault(key.name(), ""));
+                widerValue(key, key.type().converter().apply(text))
+                        .ifPresent(value -> effective.put(key.name(), value));
+            } catch (ConfigException ignored) {
+                // JvmOptionComparator reports an invalid value.
+            }
+        }
+        return effective;
+    }
+
+    /** Returns a message with the repair for each of these settings that is stricter than the old server. */
+    public List<String> compare(TlsOptions ours, Map<String, String> properties, Map<String, String> environment)
+            throws IOException {
+        RawSettings settings = TlsOptionsLoader.rawSettings(properties, environment);
+        List<String> messages = new ArrayList<>();
+        if (ours.mode() != TlsMode.DISABLED) {
+            if (ours.testMode()) {
+                if (oldServerPresents(ours.server().certPath())) {
+                    messages.add(message(
+                            settings, TlsKeys.TEST_MODE, "false", "lock out clients that verify its certificate"));
+                }
+            } else if (ours.clientAuth() != ClientAuth.NONE) {
+                compareClientCertificates(ours, settings, messages);
+            }
+            widerValue(TlsKeys.PROTOCOLS, ours.protocols())
+                    .ifPresent(value -> messages.add(
+                            message(settings, TlsKeys.PROTOCOLS, value, "reject clients with another version")));
+            widerValue(TlsKeys.CIPHERS, ours.cipherSuites())
+                    .ifPresent(value -> messages.add(
+                            message(settings, TlsKeys.CIPHERS, value, "reject clients with other cipher suites")));
+        }
+        // The server's own connections cannot be tested from outside.
+        if (ours.outgoing()
+                && !ours.testMode()
+                && ours.client().verifiesPeer()
+                && !Boolean.parseBoolean(settings.raw(TlsKeys.VERIFY_SERVER).text())
+                && !oldProperties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY)) {
+            messages.add(message(
+                    settings,
+                    TlsKeys.VERIFY_SERVER,
+                    "false",
+                    "reject brokers and peers with a certificate of another authority"));
+        }
+        return messages;
+    }
+
+    private void compareClientCertificates(TlsOptions ours, RawSettings settings, List<String> messages)
+            throws IOException {
+        TlsProbe.Result old = oldServer.withoutCertificate();
+        boolean requires = ours.clientAuth() == ClientAuth.REQUIRE;
+        boolean verifies = ours.server().verifiesPeer();
+        if (old.served() && (requires || (verifies && !old.requestsCertificate()))) {
+            messages.add(message(
+                    settings,
+                    TlsKeys.CLIENT_AUTH,
+                    old.requestsCertificate() ? "optional" : "none",
+                    requires ? "reject clients without a certificate" : "reject clients with an invalid certificate"));
+        }
+        if (!verifies || !old.requestsCertificate()) {
+            return;
+        }
+        // A client sends its certificate only if the server names that certificate's authority, or names none.
+        if (old.authorities().isEmpty() && oldServer.admitsSelfSignedCertificate()) {
+            messages.add(message(
+                    settings,
+                    TlsKeys.VERIFY_CLIENT,
+                    "false",
+                    "reject clients with a certificate of another authority"));
+        } else if (requires && !old.served()) {
+            List<Principal> lost = new ArrayList<>(old.authorities());
+            lost.removeAll(TlsProbe.authorities(ours, oldServer.timeout()));
+            if (!lost.isEmpty()) {
+                String repair = ours.server()
+                        .trustCertPath()
+                        .map(file -> "add their certificates to " + file
+                                + ", or restore the value with which the old server has started")
+                        .orElse(
+                                "set -Djavax.net.ssl.trustStore in JAVA_OPT to the old server's trust store, by default the file cacerts of its Java");
+                messages.add(TlsKeys.SERVER_TRUST.name() + ": namesrv would reject clients of " + lost.size()
+                        + " of the old server's authorities, such as "
+                        + UntrustedText.sanitizeForLog(lost.get(0).getName()) + "; " + repair);
+            }
+        }
+    }
+
+    /** Returns the list with the further protocols or cipher suites that the old server accepts; empty if there are none. */
+    private Optional<String> widerValue(ConfigKey<List<String>> key, List<String> names) throws IOException {
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> further =
+                key.equals(TlsKeys.PROTOCOLS) ? oldServer.protocolsExcept(names) : oldServer.cipherSuitesExcept(names);
+        return further.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Stream.concat(names.stream(), further.stream())
+                        .sorted(Comparator.reverseOrder()) // as in the default of tls.protocols
+                        .collect(Collectors.joining(",")));
+    }
+
+    /** Returns whether the old server uses the certificate in this PEM file. */
+    private boolean oldServerPresents(Optional<Path> file) throws IOException {
+        if (file.filter(Files::isRegularFile).filter(Files::isReadable).isEmpty()) {
+            return false;
+        }
+        SSLSession session = oldServer.withoutCertificate().session();
+        try {
+            return session != null
+                    && TextFile.read(file.orElseThrow(), CERTIFICATE_BYTES_MAX)
+                            .text()
+                            .replaceAll("\\s", "")
+                            .contains(
+                                    Base64.getEncoder().encodeToString(session.getPeerCertificates()[0].getEncoded()));
+        } catch (CertificateEncodingException e) {
+            throw new IOException("its certificate is invalid", e);
+        }
+    }
+
+    private static String message(RawSettings settings, ConfigKey<?> key, String oldValue, String consequence) {
+        ConfigSource source = settings.raw(key).source();
+        String place = source.kind() == ConfigSource.Kind.FILE ? "value in that file: " : "option in JAVA_OPT: -D";
+        return key.name() + ": namesrv would " + consequence + " (" + source.location()
+                + "), but the old server does not; set this " + place + key.name() + "=" + oldValue;
+    }
+}
