@@ -175,8 +175,13 @@ final class ConfigDocs {
         out.append(" | ").append(defaultValue).append(" | ").append(range(key));
         out.append(" | ").append(key.isUpdatable() ? "yes" : "no");
         out.append(" | ").append(key.doc().replace("|", "\\|"));
-        out.append(defaultProperty).append(" |\n");
+        out.append(defaultProperty).append(LINKS.getOrDefault(key, "")).append(" |\n");
     }
+
+    /** Sentences for the manual alone, because the console and the sample file also show a setting's description. */
+    private static final Map<ConfigKey<?>, String> LINKS = Map.of(
+            ConfigKeys.BROKER_IDENTITY,
+            " With sticky, there are [exceptions](deviations.md#registration-and-removal) for a restored master and for a group without a master.");
 
     private static final String LIMITS = """
             Leave these settings alone until `mqnamesrv doctor` or an error message names one. 0 disables a limit.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,6 +84,16 @@ class DocsTest {
                         .map(match -> match.group(1)))
                 .isNotEmpty()
                 .allSatisfy(name -> assertThat(sources).containsKey(name));
+    }
+
+    /** Maven reads the terminal, so it can swallow the next line of a pasted block. */
+    @ParameterizedTest
+    @ValueSource(strings = {"install.md", "zh-CN/install.md"})
+    void build_is_the_last_command_of_its_block(String page) throws IOException {
+        assertThat(ROOT.resolve("docs").resolve(page))
+                .content(StandardCharsets.UTF_8)
+                .contains(" mvn package")
+                .doesNotContainPattern("(?m)^ {4}.*\\bmvn .*\n {4}");
     }
 
     @ParameterizedTest

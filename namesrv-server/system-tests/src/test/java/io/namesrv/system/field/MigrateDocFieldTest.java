@@ -230,7 +230,7 @@ final class MigrateDocFieldTest {
         String peers =
                 inlineCommand("migrate.md", SETTINGS, "comparePeers=").replaceFirst("=.*", "=" + values.get("LIST"));
         Files.writeString(home.settings(), peers + "\n", StandardOpenOption.APPEND);
-        output += run(check().strip() + " || [ $? = 65 ]");
+        output += run(check() + " || [ $? = 65 ]");
         for (String line :
                 output.lines().filter(text -> text.startsWith("error: ")).toList()) {
             String repair = line.substring(line.lastIndexOf(' ') + 1);
@@ -327,6 +327,20 @@ final class MigrateDocFieldTest {
         assertThat(run(startScript() + "! " + check()))
                 .endsWith("error: cannot read settings from " + mistyped + ": no such file\n");
         assertThat(mistyped).doesNotExist();
+    }
+
+    @Test
+    void wrong_account_is_the_last_line_of_the_check() throws Exception {
+        startSingleServer();
+        prepare();
+        String block = "set +x\n" + blocks("migrate.md", SETTINGS).get(0);
+        assertThat(run(block)).containsPattern("\nok(: no errors)?\n$");
+
+        values.put("ACCOUNT", "another");
+        saveVariables();
+        assertThat(run(block))
+                .endsWith("\nerror: ACCOUNT is another, but you are " + System.getProperty("user.name")
+                        + "; both must be the server's user\n");
     }
 
     @Test
@@ -594,8 +608,9 @@ final class MigrateDocFieldTest {
         return blocks.get(0) + blocks.get(2);
     }
 
+    /** Returns only the command {@code check-config}, so that its exit code and its last line are those of the script. */
     private static String check() throws IOException {
-        return blocks("migrate.md", SETTINGS).get(0);
+        return blocks("migrate.md", SETTINGS).get(0).lines().findFirst().orElseThrow();
     }
 
     private String checks() throws IOException {
