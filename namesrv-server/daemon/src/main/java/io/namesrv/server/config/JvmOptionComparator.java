@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Finds the JVM options for TLS and the protocol that a running server has, and that this process lacks. */
 public final class JvmOptionComparator {
@@ -126,6 +127,9 @@ public final class JvmOptionComparator {
         if (key.type().isPath()) {
             // A relative path leads to another file if the server starts in another directory than this command.
             return Path.of(ourValue).isAbsolute() && FileOperations.isSameFile(Path.of(oldValue), Path.of(ourValue));
+        }
+        if (key.equals(TlsKeys.PROTOCOLS)) {
+            return Set.copyOf(List.of(oldValue.split(","))).equals(Set.copyOf(List.of(ourValue.split(","))));
         }
         // Unlike Apache's server, namesrv needs tls.enable=true to reach peers that enforce TLS.
         return oldValue.equals(ourValue)

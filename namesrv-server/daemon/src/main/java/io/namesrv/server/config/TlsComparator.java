@@ -38,7 +38,7 @@ public final class TlsComparator {
         this.oldProperties = oldProperties;
     }
 
-    /** Returns the old server's system properties, with the protocols and cipher suites that it really accepts. */
+    /** Returns the old server's system properties, as far as they have an effect on the clients that it admits. */
     public Map<String, String> effectiveProperties() throws IOException {
         Map<String, String> effective = new HashMap<>(oldProperties);
         for (ConfigKey<List<String>> key : List.of(TlsKeys.PROTOCOLS, TlsKeys.CIPHERS)) {
@@ -49,6 +49,14 @@ public final class TlsComparator {
             } catch (ConfigException ignored) {
                 // JvmOptionComparator reports an invalid value.
             }
+        }
+        // If Apache's server needs no certificate, these options protect nothing, and compare() decides their values.
+        // An old namesrv still needs them, because it can grant rights to a certificate.
+        List<String> certificateOptions = List.of(TlsKeys.CLIENT_AUTH.name(), TlsKeys.VERIFY_CLIENT.name());
+        if (isApache()
+                && certificateOptions.stream().anyMatch(effective::containsKey)
+                && oldServer.withoutCertificate().served()) {
+            certificateOptions.forEach(effective::remove);
         }
         return effective;
     }
@@ -79,7 +87,7 @@ public final class TlsComparator {
                 && !ours.testMode()
                 && ours.client().verifiesPeer()
                 && !Boolean.parseBoolean(settings.raw(TlsKeys.VERIFY_SERVER).text())
-                && !oldProperties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY)) {
+                && isApache()) {
             messages.add(message(
                     settings,
                     TlsKeys.VERIFY_SERVER,
@@ -104,28 +112,32 @@ public final class TlsComparator {
         if (!verifies || !old.requestsCertificate()) {
             return;
         }
-        // A client sends its certificate only if the server names that certificate's authority, or names none.
-        if (old.authorities().isEmpty() && oldServer.admitsSelfSignedCertificate()) {
+        List<Principal> lost = new ArrayList<>(old.authorities());
+        lost.removeAll(TlsProbe.authorities(ours, oldServer.timeout()));
+        // Java clients send a certificate only if the server names its authority, or names none.
+        boolean admitsAny = old.authorities().isEmpty() && oldServer.admitsSelfSignedCertificate();
+        if (admitsAny || (!lost.isEmpty() && old.served() && isApache())) {
             messages.add(message(
                     settings,
                     TlsKeys.VERIFY_CLIENT,
                     "false",
                     "reject clients with a certificate of another authority"));
-        } else if (requires && !old.served()) {
-            List<Principal> lost = new ArrayList<>(old.authorities());
-            lost.removeAll(TlsProbe.authorities(ours, oldServer.timeout()));
-            if (!lost.isEmpty()) {
-                String repair = ours.server()
-                        .trustCertPath()
-                        .map(file -> "add their certificates to " + file
-                                + ", or restore the value with which the old server has started")
-                        .orElse(
-                                "set -Djavax.net.ssl.trustStore in JAVA_OPT to the old server's trust store, by default the file cacerts of its Java");
-                messages.add(TlsKeys.SERVER_TRUST.name() + ": namesrv would reject clients of " + lost.size()
-                        + " of the old server's authorities, such as "
-                        + UntrustedText.sanitizeForLog(lost.get(0).getName()) + "; " + repair);
-            }
+        } else if (!lost.isEmpty()) {
+            String repair = ours.server()
+                    .trustCertPath()
+                    .map(file -> "add their certificates to " + file
+                            + ", or restore the value with which the old server has started")
+                    .orElse(
+                            "set -Djavax.net.ssl.trustStore in JAVA_OPT to the old server's trust store, by default the file cacerts of its Java");
+            messages.add(TlsKeys.SERVER_TRUST.name()
+                    + ": namesrv would reject the clients of authorities that only the old server trusts ("
+                    + lost.size() + ", such as "
+                    + UntrustedText.sanitizeForLog(lost.get(0).getName()) + "); " + repair);
         }
+    }
+
+    private boolean isApache() {
+        return !oldProperties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY);
     }
 
     /** Returns the list with the further protocols or cipher suites that the old server accepts; empty if there are none. */

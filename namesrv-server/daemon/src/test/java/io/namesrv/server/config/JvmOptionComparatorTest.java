@@ -172,6 +172,16 @@ final class JvmOptionComparatorTest {
     }
 
     @Test
+    void order_of_the_tls_versions_does_not_matter() {
+        assertThat(compare(Map.of("tls.protocols", "TLSv1.2,TLSv1.3"), Map.of()))
+                .isEmpty();
+        assertThat(compare(Map.of("tls.protocols", "TLSv1.2"), Map.of()))
+                .singleElement()
+                .asString()
+                .endsWith(" -Dtls.protocols=TLSv1.2");
+    }
+
+    @Test
     void missing_key_of_the_old_server_can_be_replaced_by_an_empty_value() {
         String key = "tls.client.keyPath";
         Map<String, String> old = Map.of(key, directory.resolve("missing.key").toString());

@@ -148,7 +148,7 @@ final class TlsComparatorTest {
 
         assertThat(compare())
                 .containsExactly(TRUST
-                        + ": namesrv would reject clients of 1 of the old server's authorities, such as CN=Second; add their certificates to "
+                        + ": namesrv would reject the clients of authorities that only the old server trusts (1, such as CN=Second); add their certificates to "
                         + authorities + ", or restore the value with which the old server has started");
         Files.writeString(authorities, both);
         assertThat(compare()).isEmpty();
@@ -162,7 +162,33 @@ final class TlsComparatorTest {
         assertThat(compare())
                 .containsExactly(
                         TRUST
-                                + ": namesrv would reject clients of 1 of the old server's authorities, such as CN=Test Authority; set -Djavax.net.ssl.trustStore in JAVA_OPT to the old server's trust store, by default the file cacerts of its Java");
+                                + ": namesrv would reject the clients of authorities that only the old server trusts (1, such as CN=Test Authority); set -Djavax.net.ssl.trustStore in JAVA_OPT to the old server's trust store, by default the file cacerts of its Java");
+    }
+
+    @Test
+    void lost_authority_is_also_an_error_if_certificates_are_optional() throws Exception {
+        ours.put(CLIENT_AUTH, "optional");
+        startOldServer(Map.of());
+        ours.remove(TRUST);
+
+        oldProperties.put("namesrv.compat", "any");
+        assertThat(compare()).singleElement().asString().endsWith("the file cacerts of its Java");
+
+        oldProperties.clear();
+        assertRepairs(List.of(VERIFY_CLIENT + "=false"));
+    }
+
+    @Test
+    void options_for_client_certificates_count_only_if_apaches_server_requires_certificates() throws Exception {
+        oldProperties.putAll(Map.of(CLIENT_AUTH, "require", VERIFY_CLIENT, "true"));
+        startOldServer(Map.of());
+        assertThat(comparator().effectiveProperties()).isEqualTo(oldProperties);
+
+        startOldServer(Map.of(CLIENT_AUTH, "optional"));
+        assertThat(comparator().effectiveProperties()).isEmpty();
+
+        oldProperties.put("namesrv.compat", "any");
+        assertThat(comparator().effectiveProperties()).isEqualTo(oldProperties);
     }
 
     @Test

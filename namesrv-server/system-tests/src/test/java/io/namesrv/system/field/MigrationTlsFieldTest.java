@@ -192,7 +192,7 @@ final class MigrationTlsFieldTest extends MigrationFixture {
         connectWithMutualTls();
         startWithTls(REQUIRE + "\ntls.server.authClient=true", "-Djava.home=" + java);
 
-        assertThat(check(65)).contains("such as CN=Test Authority; set -Djavax.net.ssl.trustStore in JAVA_OPT to ");
+        assertThat(check(65)).contains("such as CN=Test Authority); set -Djavax.net.ssl.trustStore in JAVA_OPT to ");
         options.add("-Djavax.net.ssl.trustStore=" + store);
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
     }
@@ -203,6 +203,18 @@ final class MigrationTlsFieldTest extends MigrationFixture {
         startWithTls("tls.test.mode.enable=true   ");
 
         assertThat(repairTlsFile()).containsExactly("tls.test.mode.enable=false");
+        assertThatNamesrvPassesAndServesTheOrderConfiguration();
+    }
+
+    @Test
+    void certificate_options_that_the_test_mode_ignores_need_one_round_of_repairs() throws Exception {
+        String[] ignored = {"-D" + REQUIRE, "-Dtls.server.authClient=true"};
+        startWithTls("tls.test.mode.enable=true\ntls.server.trustCertPath=CONF/ca.pem", ignored);
+        options.addAll(List.of(ignored));
+        assertThat(check(65)).contains("set tls.test.mode.enable=false");
+        Files.writeString(tlsFile, Files.readString(tlsFile).replace("tls.test.mode.enable=true\n", ""));
+
+        assertThat(repair()).contains("-Dtls.server.need.client.auth=optional\n", "-Dtls.server.authClient=false\n");
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
     }
 
