@@ -26,11 +26,16 @@ public final class JvmOptionComparator {
         this.oldDirectory = directory;
         this.oldVariables = new PathVariables(properties, environment);
         old.put(TlsKeys.MODE.name(), effectiveMode(properties, oldVariables));
-        if (!properties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY)) {
+        if (isApache(properties)) {
             List.of(TlsKeys.ENABLE, TlsKeys.TEST_MODE, TlsKeys.VERIFY_CLIENT, TlsKeys.VERIFY_SERVER)
                     .forEach(key -> replaceIfIgnored(key, "false"));
             replaceIfIgnored(TlsKeys.CLIENT_AUTH, "none");
         }
+    }
+
+    /** Returns whether these system properties belong to Apache's server, and not to an earlier namesrv. */
+    static boolean isApache(Map<String, String> properties) {
+        return !properties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY);
     }
 
     /** Apache's server removes no blanks, quotes or comments, and uses the fallback for a value that has them. */
@@ -43,10 +48,9 @@ public final class JvmOptionComparator {
 
     /** Returns the TLS mode that a server uses. Apache's server ignores any spelling other than the exact one. */
     private static String effectiveMode(Map<String, String> properties, PathVariables variables) {
-        boolean isNamesrv = properties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY);
         String text = properties.getOrDefault(TlsKeys.MODE.name(), "");
         return normalize(TlsKeys.MODE, text, variables)
-                .filter(mode -> mode.equals(text) || isNamesrv)
+                .filter(mode -> mode.equals(text) || !isApache(properties))
                 .orElse(TlsKeys.MODE.defaultText());
     }
 

@@ -53,7 +53,7 @@ public final class TlsComparator {
         // If Apache's server needs no certificate, these options protect nothing, and compare() decides their values.
         // An old namesrv still needs them, because it can grant rights to a certificate.
         List<String> certificateOptions = List.of(TlsKeys.CLIENT_AUTH.name(), TlsKeys.VERIFY_CLIENT.name());
-        if (isApache()
+        if (JvmOptionComparator.isApache(oldProperties)
                 && certificateOptions.stream().anyMatch(effective::containsKey)
                 && oldServer.withoutCertificate().served()) {
             certificateOptions.forEach(effective::remove);
@@ -87,7 +87,7 @@ public final class TlsComparator {
                 && !ours.testMode()
                 && ours.client().verifiesPeer()
                 && !Boolean.parseBoolean(settings.raw(TlsKeys.VERIFY_SERVER).text())
-                && isApache()) {
+                && JvmOptionComparator.isApache(oldProperties)) {
             messages.add(message(
                     settings,
                     TlsKeys.VERIFY_SERVER,
@@ -116,7 +116,7 @@ public final class TlsComparator {
         lost.removeAll(TlsProbe.authorities(ours, oldServer.timeout()));
         // Java clients send a certificate only if the server names its authority, or names none.
         boolean admitsAny = old.authorities().isEmpty() && oldServer.admitsSelfSignedCertificate();
-        if (admitsAny || (!lost.isEmpty() && old.served() && isApache())) {
+        if (admitsAny || (!lost.isEmpty() && old.served() && JvmOptionComparator.isApache(oldProperties))) {
             messages.add(message(
                     settings,
                     TlsKeys.VERIFY_CLIENT,
@@ -136,11 +136,10 @@ public final class TlsComparator {
         }
     }
 
-    private boolean isApache() {
-        return !oldProperties.containsKey(UnknownKeys.COMPATIBILITY_PROPERTY);
-    }
-
-    /** Returns the list with the further protocols or cipher suites that the old server accepts; empty if there are none. */
+    /**
+     * Returns a value for the key that adds the old server's protocols or cipher suites to these names. The result is
+     * empty if the names already contain all of them, or if there are no names, which means no restriction.
+     */
     private Optional<String> widerValue(ConfigKey<List<String>> key, List<String> names) throws IOException {
         if (names.isEmpty()) {
             return Optional.empty();
