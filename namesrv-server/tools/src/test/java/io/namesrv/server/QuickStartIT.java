@@ -25,6 +25,7 @@ final class QuickStartIT {
                 "JAVA_HOME", System.getProperty("java.home"),
                 "JAVA_OPT_EXT", "-Duser.home=" + home,
                 "JAVA_HEAP_SIZE", "256m",
+                "LC_CTYPE", "", // the script must choose a locale in which Java can read the path of this checkout
                 "NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1",
                 "NAMESRV_CONF_LISTEN_PORT", "0",
                 "NAMESRV_CONF_ADMIN_PORT", "0");

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A server or script that runs in its own process, with its own environment. Its output goes to temporary files. */
 public final class DaemonProcess implements AutoCloseable {
@@ -42,7 +43,7 @@ public final class DaemonProcess implements AutoCloseable {
      * Starts the server with the class path of the tests.
      *
      * @param directory the directory for the output, also the server's working directory and {@code user.home}
-     * @param environment the complete environment; nothing is inherited
+     * @param environment see {@link #setEnvironment}
      */
     public DaemonProcess(Path directory, Map<String, String> environment, List<String> arguments) throws IOException {
         this(directory, directory, environment, daemonCommand(directory, arguments));
@@ -52,7 +53,7 @@ public final class DaemonProcess implements AutoCloseable {
      * Starts a command.
      *
      * @param directory the directory for the output
-     * @param environment the complete environment; nothing is inherited
+     * @param environment see {@link #setEnvironment}
      */
     public DaemonProcess(Path directory, Path workingDirectory, Map<String, String> environment, List<String> command)
             throws IOException {
@@ -62,10 +63,23 @@ public final class DaemonProcess implements AutoCloseable {
                 .directory(workingDirectory.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+        setEnvironment(builder, environment);
         process = builder.start();
         RUNNING.add(process);
+    }
+
+    /**
+     * Gives a process these variables, and by default the character set of this process as {@code LC_CTYPE}. Without it, a
+     * JVM cannot read a class path with characters outside of ASCII. The process inherits nothing else.
+     */
+    public static void setEnvironment(ProcessBuilder builder, Map<String, String> environment) {
+        builder.environment().clear();
+        Stream.of("LC_ALL", "LC_CTYPE", "LANG")
+                .map(name -> System.getenv().getOrDefault(name, ""))
+                .filter(locale -> !locale.isEmpty())
+                .findFirst()
+                .ifPresent(locale -> builder.environment().put("LC_CTYPE", locale));
+        builder.environment().putAll(environment);
     }
 
     private static List<String> daemonCommand(Path directory, List<String> arguments) throws IOException {

@@ -42,7 +42,7 @@ public final class ChildProcess implements AutoCloseable {
         this.output = output;
     }
 
-    /** Starts a program with exactly this environment. */
+    /** Starts a program with this environment; see {@link DaemonProcess#setEnvironment}. */
     public static ChildProcess start(
             String name, Path directory, Map<String, String> environment, List<String> command) {
         Path output = directory.resolve(name + ".out");
@@ -50,8 +50,7 @@ public final class ChildProcess implements AutoCloseable {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
-        builder.environment().clear();
-        builder.environment().putAll(environment);
+        DaemonProcess.setEnvironment(builder, environment);
         try {
             Process process = builder.start();
             RUNNING.add(process);

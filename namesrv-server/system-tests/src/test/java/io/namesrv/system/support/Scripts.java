@@ -30,6 +30,7 @@ public final class Scripts {
         environment.put("PATH", jdk().resolve("bin") + File.pathSeparator + System.getenv("PATH"));
         environment.put("JAVA_HOME", jdk().toString());
         environment.put("HOME", home.toString());
+        environment.put("LC_CTYPE", ""); // as under a service manager, the scripts must choose a locale
         // C1 alone starts faster. Peak performance does not matter here.
         environment.put("JAVA_OPT", "-XX:TieredStopAtLevel=1 -Duser.home=" + home);
         environment.put("NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1");
