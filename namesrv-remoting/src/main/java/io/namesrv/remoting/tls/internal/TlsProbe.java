@@ -72,7 +72,10 @@ public record TlsProbe(InetSocketAddress server, Duration timeout) {
         return accepted;
     }
 
-    /** Returns the default cipher suites of this JVM that the server accepts, except the given ones. */
+    /**
+     * Returns the default cipher suites of this JVM that the server accepts, except the given ones. They are in the JVM's
+     * order, which has the strong suites first.
+     */
     public List<String> cipherSuitesExcept(List<String> excluded) throws IOException {
         List<String> remaining = new ArrayList<>(defaultSuites());
         remaining.removeAll(excluded);
@@ -85,7 +88,7 @@ public record TlsProbe(InetSocketAddress server, Duration timeout) {
                 suite = selectedSuite(protocol, remaining);
             }
         }
-        return accepted;
+        return defaultSuites().stream().filter(accepted::contains).toList();
     }
 
     /** Returns the authorities that a server with these options would name in its request for a certificate. */

@@ -18,8 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -146,11 +144,13 @@ public final class TlsComparator {
         }
         List<String> further =
                 key.equals(TlsKeys.PROTOCOLS) ? oldServer.protocolsExcept(names) : oldServer.cipherSuitesExcept(names);
-        return further.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Stream.concat(names.stream(), further.stream())
-                        .sorted(Comparator.reverseOrder()) // as in the default of tls.protocols
-                        .collect(Collectors.joining(",")));
+        // The server prefers the first name: the newest protocol, and the first of the operator's own suites.
+        List<String> all = new ArrayList<>(names);
+        all.addAll(further);
+        if (key.equals(TlsKeys.PROTOCOLS)) {
+            all.sort(Comparator.reverseOrder());
+        }
+        return further.isEmpty() ? Optional.empty() : Optional.of(String.join(",", all));
     }
 
     /** Returns whether the old server uses the certificate in this PEM file. */

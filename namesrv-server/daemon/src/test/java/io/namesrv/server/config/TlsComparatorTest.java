@@ -2,23 +2,36 @@ package io.namesrv.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doThrow;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.internal.TlsProbe;
 import io.namesrv.server.support.MutualTls;
+import io.namesrv.server.support.TestAuthority;
 import io.namesrv.server.support.TestDaemon;
 import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,6 +191,42 @@ final class TlsComparatorTest {
         assertRepairs(List.of(VERIFY_CLIENT + "=false"));
     }
 
+    /** RocketMQ 4.7.1 names no authorities in its request for a certificate, whether it verifies clients or not. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void server_that_names_no_authorities_is_tested_with_a_self_signed_certificate(boolean verifies) throws Exception {
+        X509TrustManager trust = mock();
+        when(trust.getAcceptedIssuers()).thenReturn(new X509Certificate[0]);
+        if (verifies) {
+            doThrow(new CertificateException("unknown authority")).when(trust).checkClientTrusted(any(), any());
+        }
+        SSLContext context = SSLContext.getInstance("TLS");
+        KeyManager[] keys =
+                new TestAuthority().issue("CN=old").toKeyManagerFactory().getKeyManagers();
+        context.init(keys, new TrustManager[] {trust}, null);
+
+        try (var server = (SSLServerSocket)
+                context.getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            server.setNeedClientAuth(true);
+            new Thread(() -> respondUntilClosed(server), "old-server").start();
+
+            assertThat(comparator(server.getLocalPort(), Duration.ofMinutes(1)).compare(load(ours), ours, Map.of()))
+                    .map(message -> message.replaceFirst(".* -D", ""))
+                    .isEqualTo(verifies ? List.of() : List.of(VERIFY_CLIENT + "=false"));
+        }
+    }
+
+    private static void respondUntilClosed(ServerSocket server) {
+        while (!server.isClosed()) {
+            try (Socket client = server.accept()) {
+                client.getOutputStream().write(0);
+                client.getInputStream().readAllBytes();
+            } catch (IOException ignored) {
+                // The server has rejected a client, or the test has closed the server.
+            }
+        }
+    }
+
     @Test
     void options_for_client_certificates_count_only_if_apaches_server_requires_certificates() throws Exception {
         oldProperties.putAll(Map.of(CLIENT_AUTH, "require", VERIFY_CLIENT, "true"));
@@ -219,7 +268,20 @@ final class TlsComparatorTest {
         assertThat(compare()).isEmpty();
 
         startOldServer(Map.of(CIPHERS, SUITE + "," + OTHER_SUITE + ",TLS_AES_128_GCM_SHA256"));
-        assertRepairs(List.of(CIPHERS + "=" + OTHER_SUITE + "," + SUITE + ",TLS_AES_128_GCM_SHA256"));
+        assertRepairs(List.of(CIPHERS + "=" + SUITE + ",TLS_AES_128_GCM_SHA256," + OTHER_SUITE));
+    }
+
+    @Test
+    void repair_begins_with_the_own_suites_in_their_order_and_adds_the_strong_ones_first() throws Exception {
+        String own = SUITE + ",TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA384";
+        String weak = "TLS_ECDHE_ECDSA_WITH_AES_256_CBC_SHA";
+        startOldServer(Map.of(CIPHERS, String.join(",", weak, OTHER_SUITE, own)));
+        String repair = String.join(",", own, OTHER_SUITE, weak);
+
+        oldProperties.put(CIPHERS, own);
+        assertThat(comparator().effectiveProperties()).isEqualTo(Map.of(CIPHERS, repair));
+        ours.put(CIPHERS, own);
+        assertRepairs(List.of(CIPHERS + "=" + repair));
     }
 
     @Test

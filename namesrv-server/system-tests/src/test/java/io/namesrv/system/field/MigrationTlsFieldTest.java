@@ -14,6 +14,7 @@ import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.NamesrvAddress;
 import io.namesrv.system.peers.RawQuery;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.netty.pkitesting.CertificateBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -238,6 +239,33 @@ final class MigrationTlsFieldTest extends MigrationFixture {
             assertThat(repairTlsFile()).hasSize(1);
         }
         assertThatNamesrvPassesAndServesTheOrderConfiguration();
+    }
+
+    @Test
+    void client_that_also_offers_static_rsa_keeps_forward_secrecy() throws Exception {
+        String ecdhe = "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384";
+        String line = "tls.ciphers=" + ecdhe + ",TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256";
+        TestAuthority.write(
+                new CertificateBuilder()
+                        .subject("CN=namesrv")
+                        .rsa2048()
+                        .setIsCertificateAuthority(true)
+                        .buildSelfSigned(),
+                conf,
+                "namesrv");
+        startWithTls(line);
+
+        if (version.startsWith("4.")) {
+            assertThat(repairTlsFile()).singleElement().asString().startsWith(line + ",");
+        }
+        assertThatNamesrvPassesAndServesTheOrderConfiguration();
+
+        try (SSLSocket socket = (SSLSocket) connector.call()) {
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            socket.setEnabledCipherSuites(
+                    new String[] {"TLS_RSA_WITH_AES_256_CBC_SHA", "TLS_RSA_WITH_AES_128_CBC_SHA", ecdhe});
+            assertThat(socket.getSession().getCipherSuite()).isEqualTo(ecdhe);
+        }
     }
 
     @Test
