@@ -32,6 +32,7 @@ import io.namesrv.server.request.query.ClusterProcessor;
 import io.namesrv.server.request.query.RouteProcessor;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.registration.BrokerProcessor;
+import io.namesrv.server.request.registration.ClockStepHeartbeats;
 import io.namesrv.server.request.registration.CompressedRegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.registration.RegistrationBodyParser;
@@ -56,6 +57,7 @@ final class NamesrvProcessors {
     private final RegistrationAnomalies anomalies;
     private final RegistrationResponder responder;
     private final PeerQueryDispatcher peerQueries;
+    private final ClockStepHeartbeats clockSteps;
 
     NamesrvProcessors(
             ServerContext context,
@@ -81,6 +83,7 @@ final class NamesrvProcessors {
         this.responder = new RegistrationResponder(
                 state.kvConfig(), context.dynamicConfig(), context.eventLog(), rejectionCounter, anomalies);
         this.peerQueries = new PeerQueryDispatcher(context, state, routeModule, startupGate, groupStates);
+        this.clockSteps = new ClockStepHeartbeats(state.routes(), routeModule.changePublisher(), context.wallClock());
         addBrokerRequests(inboundQuota);
         addRouteQueries(startupGate);
         addTopicRequests();
@@ -140,7 +143,7 @@ final class NamesrvProcessors {
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
         // Ordered requests start on the liveness executor. Only large changed bodies continue on the one for
         // registrations.
-        table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
+        table.orderedAsync(RequestCode.REGISTER_BROKER, clockSteps.recording(registration))
                 .bodyPool(
                         RequestCode.REGISTER_BROKER,
                         new BodyPool(
@@ -170,7 +173,7 @@ final class NamesrvProcessors {
                 .register(
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new MissingTopicsField(routeModule.usage(), context.clock())
-                                .addTo(peerQueries.orElse(cluster::getBrokerClusterInfo)),
+                                .addTo(peerQueries.orElse(clockSteps.counting(cluster::getBrokerClusterInfo))),
                         executors.bulk())
                 .register(RequestCode.GET_SYSTEM_TOPIC_LIST_FROM_NS, cluster::getSystemTopicList, executors.bulk());
     }

@@ -3,7 +3,6 @@ package io.namesrv.system.chaos;
 import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.DaemonProcess;
@@ -11,6 +10,7 @@ import io.namesrv.server.support.Reply;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
+import io.namesrv.system.peers.FakeTime;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,15 +38,9 @@ final class ClockChaosIT {
 
     @Test
     void system_time_changes_do_not_affect_broker_timeouts() throws Exception {
-        Optional<Path> library = fakeTime();
-        assumeTrue(library.isPresent(), "libfaketime is not installed (Debian package: faketime)");
-        Path offset = Files.writeString(home.resolve("offset"), "+0");
-        Scripts scripts = new Scripts(home)
-                .with("LD_PRELOAD", library.orElseThrow().toString())
-                .with("FAKETIME_TIMESTAMP_FILE", offset.toString())
-                .with("FAKETIME_CACHE_DURATION", "1")
-                .with("FAKETIME_DONT_FAKE_MONOTONIC", "1")
-                .with("NAMESRV_CONF_SCAN_NOT_ACTIVE_BROKER_INTERVAL", "500");
+        FakeTime time = new FakeTime(home, Duration.ZERO);
+        Scripts scripts = new Scripts(home).with("NAMESRV_CONF_SCAN_NOT_ACTIVE_BROKER_INTERVAL", "500");
+        time.environment().forEach(scripts::with);
         try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv");
                 DaemonConnection aliveConnection = new DaemonConnection(daemon.awaitStarted());
                 DaemonConnection client = new DaemonConnection(daemon.awaitStarted())) {
@@ -68,7 +60,7 @@ final class ClockChaosIT {
                 long start = System.nanoTime();
                 TestBroker expiring = TestBroker.numbered(number).with("heartbeatTimeoutMillis", TIMEOUT.toMillis());
                 TestDaemon.register(expiringConnection, expiring);
-                Files.writeString(offset, (jump.isNegative() ? "" : "+") + jump.toSeconds());
+                time.setOffset(jump);
 
                 int expiringNumber = number;
                 await().atMost(TIMEOUT.plusSeconds(10))
@@ -98,12 +90,5 @@ final class ClockChaosIT {
         List<String> lines = Files.readAllLines(home.resolve("logs/rocketmqlogs/namesrv.log"));
         String time = lines.get(lines.size() - 1).substring(0, "2026-01-01 00:00:00.000+00:00".length());
         return OffsetDateTime.parse(time, LOG_TIME).toInstant();
-    }
-
-    private static Optional<Path> fakeTime() throws IOException {
-        try (Stream<Path> libraries = Files.find(
-                Path.of("/usr/lib"), 3, (path, attributes) -> path.endsWith("faketime/libfaketimeMT.so.1"))) {
-            return libraries.findFirst();
-        }
     }
 }

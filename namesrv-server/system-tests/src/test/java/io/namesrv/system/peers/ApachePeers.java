@@ -117,6 +117,11 @@ public final class ApachePeers {
         return new ApachePeers(classPath, directory, namesrvAddresses, commonOptions, host.launcher());
     }
 
+    /** Returns a copy whose programs use another system time. */
+    public ApachePeers at(FakeTime time) {
+        return new ApachePeers(classPath, directory, namesrvAddresses, commonOptions, time.launcher());
+    }
+
     public String namesrvAddresses() {
         return namesrvAddresses;
     }

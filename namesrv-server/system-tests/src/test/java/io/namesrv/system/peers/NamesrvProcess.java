@@ -64,6 +64,14 @@ public final class NamesrvProcess implements AutoCloseable {
                 List.of());
     }
 
+    /** Starts our daemon on a free port, with another system time. */
+    public static NamesrvProcess startAt(FakeTime time, Path directory, Map<String, String> settings)
+            throws IOException, InterruptedException {
+        Path home = Files.createDirectories(directory.resolve("namesrv"));
+        Path file = ApachePeers.writeProperties(home.resolve("settings.properties"), properties(0, settings));
+        return startWithFile(home, file, "", false, time.launcher());
+    }
+
     /** Starts another build of our daemon from its checkout or installation. */
     public static NamesrvProcess startBuild(Path installation, Path directory, int port, Map<String, String> settings)
             throws IOException, InterruptedException {
