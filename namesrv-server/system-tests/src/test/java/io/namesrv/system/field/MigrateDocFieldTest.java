@@ -629,10 +629,10 @@ final class MigrateDocFieldTest {
 
     private static String wayBack() throws IOException {
         List<String> restore = blocks("migrate.md", "Restore the old command");
-        List<String> checks = restore.get(2).lines().toList();
         return section("migrate.md", "Review your settings")
+                + "unset JAVA_OPT\n" // restores the environment of START_APACHE, whose script has the TLS options
                 + restore.get(1)
-                + "until %s | grep -q field-a; do sleep 1; done\n%s\n".formatted(checks.get(0), checks.get(1));
+                + restore.get(2).replaceFirst(".* clusterList .*", "until $0 | grep -q field-a; do sleep 1; done");
     }
 
     private String withValues(String commands) {
