@@ -4,7 +4,6 @@ import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
-import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
@@ -18,6 +17,7 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.core.internal.RequestOrigin;
 import io.namesrv.core.internal.SplitRegistration;
 import io.namesrv.core.route.RegistrationTopicWriter.Existing;
 import java.util.ArrayList;
@@ -41,11 +41,7 @@ final class RegisterBrokerOperation {
     private final Broker broker;
 
     private final String statedCluster;
-    private final ConnectionId connection;
-
-    /** The host that has opened the connection. */
-    private final String host;
-
+    private final RequestOrigin origin;
     private final long now;
 
     /** The members of the group before the registration. */
@@ -76,8 +72,7 @@ final class RegisterBrokerOperation {
     /** The members that move to another cluster together with the registering broker. */
     private final List<BrokerLiveInfo> movingMembers = new ArrayList<>();
 
-    RegisterBrokerOperation(
-            RouteTables tables, Registration registration, ConnectionId connection, String host, long now) {
+    RegisterBrokerOperation(RouteTables tables, Registration registration, RequestOrigin origin, long now) {
         this.tables = tables;
         this.transaction = new RouteTransaction(tables);
         this.preceding = tables.precedingMembers(registration.broker());
@@ -87,8 +82,7 @@ final class RegisterBrokerOperation {
                 .inCluster(
                         preceding.isEmpty() ? statedCluster : preceding.get(0).clusterName());
         this.registration = new Registration(broker, registration.table(), registration.filterServers());
-        this.connection = connection;
-        this.host = host;
+        this.origin = origin;
         this.now = now;
         this.members = tables.members(broker.brokerName());
         BrokerLiveInfo withSameId = null;
@@ -153,7 +147,9 @@ final class RegisterBrokerOperation {
                 removed.add(member);
             }
         }
-        return tables.quota.checkBroker(registration, connection, removed).map(LimitReached::new);
+        return tables.quota
+                .checkBroker(registration, origin.connection(), removed)
+                .map(LimitReached::new);
     }
 
     /**
@@ -213,9 +209,7 @@ final class RegisterBrokerOperation {
      */
     private void resolveAddressConflicts(List<BrokerLiveInfo> others) {
         for (BrokerLiveInfo other : others) {
-            boolean renamed = other.hasRegisteredHere()
-                    ? host.equals(tables.hostOfBroker.get(BrokerKey.of(other)))
-                    : others.size() == 1;
+            boolean renamed = other.hasRegisteredHere() ? tables.isFromHost(other, origin.host()) : others.size() == 1;
             if (renamed) {
                 displacedBrokers.add(other);
             }
@@ -252,7 +246,7 @@ final class RegisterBrokerOperation {
                 .isPresent();
         transaction.putBroker(
                 newEntry(previousEntry.map(BrokerLiveInfo::registrations).orElse(0)));
-        tables.hostOfBroker.put(BrokerKey.of(broker), host);
+        tables.originOfBroker.merge(BrokerKey.of(broker), origin, RequestOrigin::firstOnConnectionOf);
         transaction.regroup(broker.clusterName(), broker.brokerName(), addrs);
 
         boolean sameVersion = !first
@@ -265,7 +259,7 @@ final class RegisterBrokerOperation {
             transaction.putFilterServers(broker, registration.filterServers().addresses());
         }
         return new Registered(
-                transaction.commit(Cause.REGISTER, Optional.of(connection)),
+                transaction.commit(Cause.REGISTER, Optional.of(origin.connection())),
                 first,
                 tables.masterOf(broker.brokerName(), broker.brokerId()),
                 transaction.minBrokerIdChanges(),
@@ -327,14 +321,14 @@ final class RegisterBrokerOperation {
     private boolean mayHaveRestarted() {
         return holder != null
                 && holder.lease().state() != Lease.State.REGISTERED
-                && !holder.connection().equals(connection);
+                && !holder.connection().equals(origin.connection());
     }
 
     private BrokerLiveInfo newEntry(int previousRegistrations) {
         return new BrokerLiveInfo(
                 broker,
                 registration.table().dataVersion(),
-                connection,
+                origin.connection(),
                 tables.registrations.incrementAndGet(),
                 previousRegistrations + 1,
                 Lease.registered(broker.timeoutMillis(), now));

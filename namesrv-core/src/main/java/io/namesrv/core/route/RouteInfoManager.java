@@ -41,6 +41,7 @@ import io.namesrv.core.data.TopicSysFlag;
 import io.namesrv.core.data.VersionedRoute;
 import io.namesrv.core.data.WritePermResult;
 import io.namesrv.core.internal.Lease;
+import io.namesrv.core.internal.RequestOrigin;
 import io.namesrv.core.internal.RouteDigests;
 import java.util.Collection;
 import java.util.Collections;
@@ -138,9 +139,15 @@ public final class RouteInfoManager {
             String host,
             boolean deleteMissing,
             @Nullable Object fingerprint) {
+        return registerBroker(registration, new RequestOrigin(connection, host, 0), deleteMissing, fingerprint);
+    }
+
+    /** Registers a broker, and stores the time for {@link #brokersRegisteredAfter}. Not part of the public API. */
+    public RegisterBrokerResult registerBroker(
+            Registration registration, RequestOrigin origin, boolean deleteMissing, @Nullable Object fingerprint) {
         long now = clock.millis();
         RegistrationTopicWriter topics = read(new RegistrationTopicWriter(tables, registration)::compare);
-        return write(() -> new RegisterBrokerOperation(tables, registration, connection, host, now)
+        return write(() -> new RegisterBrokerOperation(tables, registration, origin, now)
                 .apply(identity, topics, deleteMissing, fingerprint));
     }
 
@@ -359,8 +366,18 @@ public final class RouteInfoManager {
                 : brokerLiveTable.values().stream()
                         .filter(live -> live.lease().state() != Lease.State.REGISTERED
                                 && live.lease().isHeardHere())
-                        .filter(live -> host.equals(tables.hostOfBroker.get(BrokerKey.of(live))))
+                        .filter(live -> tables.isFromHost(live, host))
                         .toList());
+    }
+
+    /**
+     * Returns the brokers on the connection of a query whose first registration on that connection has a later system
+     * time than the query. Not part of the public API.
+     */
+    public List<BrokerLiveInfo> brokersRegisteredAfter(RequestOrigin query) {
+        return read(() -> tables.brokersOn(Set.of(query.connection())).stream()
+                .filter(live -> tables.originOf(live).orElse(query).wallMillis() > query.wallMillis())
+                .toList());
     }
 
     // ---- brokers

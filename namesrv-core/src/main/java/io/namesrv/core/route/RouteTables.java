@@ -12,6 +12,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.internal.RequestOrigin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -53,8 +54,8 @@ final class RouteTables {
     /** Index: connection → keys of the brokers whose last registration arrived over this connection. */
     final Map<ConnectionId, Set<BrokerKey>> brokersOfConnection = new HashMap<>();
 
-    /** broker → the host from which it registered last. Restored brokers have no entry. */
-    final Map<BrokerKey, String> hostOfBroker = new HashMap<>();
+    /** broker → the origin of its first registration on its latest connection. Restored brokers have no entry. */
+    final Map<BrokerKey, RequestOrigin> originOfBroker = new HashMap<>();
 
     /** Index: broker name → static topics with a mapping of this broker. */
     final Map<String, Set<String>> mappedTopicsOfBroker = new HashMap<>();
@@ -134,6 +135,15 @@ final class RouteTables {
         return brokerLiveTable.tailMap(new BrokerKey("", addr)).values().stream()
                 .takeWhile(live -> live.brokerAddr().equals(addr))
                 .filter(live -> live.clusterName().equals(cluster));
+    }
+
+    Optional<RequestOrigin> originOf(BrokerLiveInfo live) {
+        return Optional.ofNullable(originOfBroker.get(BrokerKey.of(live)));
+    }
+
+    /** Returns whether the last registration of a broker came from this host. */
+    boolean isFromHost(BrokerLiveInfo live, String host) {
+        return originOf(live).filter(origin -> origin.host().equals(host)).isPresent();
     }
 
     List<String> filterServersOf(BrokerLiveInfo live) {

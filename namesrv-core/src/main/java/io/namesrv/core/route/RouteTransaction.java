@@ -19,6 +19,7 @@ import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteChange.WriteStopEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
+import io.namesrv.core.internal.RequestOrigin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -156,7 +157,7 @@ final class RouteTransaction {
         previousGroups.computeIfAbsent(live.brokerName(), tables::announcedGroup);
         putFilterServers(live.broker(), List.of());
         tables.brokerLiveTable.remove(BrokerKey.of(live));
-        tables.hostOfBroker.remove(BrokerKey.of(live));
+        tables.originOfBroker.remove(BrokerKey.of(live));
         tables.registrationCache.remove(live.broker());
         tables.removed.add(live);
         release(live);
@@ -197,12 +198,10 @@ final class RouteTransaction {
     void moveMember(BrokerLiveInfo live, String cluster) {
         List<String> filterServers = tables.filterServersOf(live);
         BrokerLiveInfo moved = live.inCluster(cluster);
-        String host = tables.hostOfBroker.get(BrokerKey.of(live));
+        Optional<RequestOrigin> origin = tables.originOf(live);
         removeBroker(live);
         putBroker(moved);
-        if (host != null) {
-            tables.hostOfBroker.put(BrokerKey.of(moved), host);
-        }
+        origin.ifPresent(present -> tables.originOfBroker.put(BrokerKey.of(moved), present));
         putFilterServers(moved.broker(), filterServers);
     }
 

@@ -162,9 +162,9 @@ public final class RouteInvariants {
                         .computeIfAbsent(live.connection(), id -> new HashSet<>())
                         .add(BrokerKey.of(live)));
         require(connections.equals(tables.brokersOfConnection), "wrong index of connections, expected", connections);
-        tables.hostOfBroker
+        tables.originOfBroker
                 .keySet()
-                .forEach(key -> require(tables.brokerLiveTable.containsKey(key), "host of an unknown broker", key));
+                .forEach(key -> require(tables.brokerLiveTable.containsKey(key), "origin of an unknown broker", key));
 
         Map<String, Set<String>> topics = new HashMap<>();
         tables.topicQueueTable

@@ -18,6 +18,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.core.internal.RequestOrigin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,10 @@ class RouteInvariantsTest {
                 violation(
                         "address is registered twice in a group",
                         t -> t.brokerAddrTable.put(BROKER, groupEntry(group(addrs(0, MASTER_ADDR, 1, MASTER_ADDR))))),
-                violation("host of an unknown broker", t -> t.hostOfBroker.put(new BrokerKey(BROKER, THIRD_ADDR), "")),
+                violation(
+                        "origin of an unknown broker",
+                        t -> t.originOfBroker.put(
+                                new BrokerKey(BROKER, THIRD_ADDR), new RequestOrigin(CONNECTION, "", 0))),
                 violation(
                         "visible members of a group are outdated",
                         t -> t.brokerLiveTable.computeIfPresent(

@@ -23,6 +23,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.core.internal.RequestOrigin;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -131,7 +132,7 @@ final class SampleBrokers {
 
     static RegisterBrokerResult register(
             RouteTables tables, Registration registration, ConnectionId connection, RegistrationTopicWriter topics) {
-        return new RegisterBrokerOperation(tables, registration, connection, "", 0)
+        return new RegisterBrokerOperation(tables, registration, new RequestOrigin(connection, "", 0), 0)
                 .apply(BrokerIdentityPolicy.LATEST, topics, false, null);
     }
 

@@ -38,6 +38,7 @@ import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.registration.RegistrationBodyParser;
 import io.namesrv.server.request.registration.RegistrationDecoder;
 import io.namesrv.server.request.registration.RegistrationProcessor;
+import io.namesrv.server.request.registration.RegistrationProcessor.DecodeResources;
 import io.namesrv.server.request.registration.RegistrationResponder;
 import io.namesrv.server.request.usage.MissingTopicsField;
 import java.util.function.Supplier;
@@ -138,12 +139,12 @@ final class NamesrvProcessors {
                 decoder,
                 routeModule.changePublisher(),
                 responder,
-                inboundQuota,
-                context.requestStats().measuredHandOver(executors.registrations()));
+                clockSteps,
+                new DecodeResources(inboundQuota, context.requestStats().measuredHandOver(executors.registrations())));
         var broker = new BrokerProcessor(state.routes(), bodies, routeModule.changePublisher());
         // Ordered requests start on the liveness executor. Only large changed bodies continue on the one for
         // registrations.
-        table.orderedAsync(RequestCode.REGISTER_BROKER, clockSteps.recording(registration))
+        table.orderedAsync(RequestCode.REGISTER_BROKER, registration)
                 .bodyPool(
                         RequestCode.REGISTER_BROKER,
                         new BodyPool(

@@ -44,34 +44,38 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
     /** The time after which a waiting registration is tried again, which also detects a closed connection. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
+    /**
+     * The memory and the threads for decoding.
+     *
+     * @param executor decodes large registrations, and those that have waited for quota
+     */
+    public record DecodeResources(GlobalInboundQuota quota, Executor executor) {}
+
     private final RouteInfoManager routes;
     private final DynamicConfig config;
     private final RegistrationDecoder decoder;
     private final RouteChangePublisher publisher;
     private final RegistrationResponder responder;
+    private final ClockStepHeartbeats clockSteps;
     private final GlobalInboundQuota inboundQuota;
     private final Executor executor;
 
-    /**
-     * Creates the processor.
-     *
-     * @param executor decodes large registrations, and those that have waited for quota
-     */
     public RegistrationProcessor(
             RouteInfoManager routes,
             DynamicConfig config,
             RegistrationDecoder decoder,
             RouteChangePublisher publisher,
             RegistrationResponder responder,
-            GlobalInboundQuota inboundQuota,
-            Executor executor) {
+            ClockStepHeartbeats clockSteps,
+            DecodeResources resources) {
         this.routes = routes;
         this.config = config;
         this.decoder = decoder;
         this.publisher = publisher;
         this.responder = responder;
-        this.inboundQuota = inboundQuota;
-        this.executor = executor;
+        this.clockSteps = clockSteps;
+        this.inboundQuota = resources.quota();
+        this.executor = resources.executor();
     }
 
     @Override
@@ -132,11 +136,7 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
         }
         requireOpen(connection); // it can close while a long body is decoded
         RegisterBrokerResult result = routes.registerBroker(
-                registration,
-                new ConnectionId(connection.id()),
-                connection.remoteAddress().getHostString(),
-                deleteMissing(),
-                request.fingerprint());
+                registration, clockSteps.recordRegistration(connection), deleteMissing(), request.fingerprint());
         if (result instanceof Registered registered) {
             responder.anomalies().recordTopics(registered, registration);
             if (registered.first()) {

@@ -1,10 +1,15 @@
 package io.namesrv.server.daemon.registration;
 
 import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
+import static io.namesrv.server.support.TestBroker.SLAVE_ADDR;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
+import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.internal.Lease;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;
@@ -17,6 +22,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -81,6 +88,55 @@ final class ClockStepDaemonTest {
         queryFor(300, broker);
 
         assertThat(daemon.routes().topicsOfBroker("b1")).containsExactlyInAnyOrder("t1", "t2", "t3");
+    }
+
+    /** Another thread decodes and applies such a registration. */
+    @Test
+    void broker_with_a_large_first_registration_stays_after_the_step() throws IOException {
+        DaemonConnection large = daemon.connect();
+        Topic[] topics =
+                IntStream.range(0, 3000).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new);
+        TestDaemon.register(large, numbered(2).topics(topics));
+        setClockBack(STEP);
+
+        queryFor(300, large);
+
+        assertThat(daemon.brokerGroups()).containsExactly("b2");
+    }
+
+    @Test
+    void query_of_a_container_keeps_all_its_brokers() throws IOException {
+        TestDaemon.register(broker, numbered(2));
+        TestDaemon.register(broker, numbered(3));
+        setClockBack(STEP);
+
+        queryFor(300, broker);
+
+        assertThat(daemon.brokerGroups()).containsExactlyInAnyOrder("b1", "b2", "b3");
+    }
+
+    @Test
+    void slave_keeps_its_time_when_its_master_moves_the_group_to_another_cluster() throws IOException {
+        DaemonConnection slave = daemon.connect();
+        TestDaemon.register(slave, slave());
+        setClockBack(STEP);
+        TestDaemon.register(broker, master().cluster("c2"));
+
+        queryFor(300, slave);
+
+        assertThat(daemon.routes().brokers()).map(BrokerLiveInfo::brokerAddr).containsExactly(SLAVE_ADDR);
+    }
+
+    @Test
+    void connection_without_brokers_does_not_keep_a_detached_broker_of_its_host() throws IOException {
+        DaemonConnection other = daemon.connect();
+        TestDaemon.register(other, numbered(2));
+        assertThat(other.request(numbered(2).unregister())).isEqualTo(Reply.SUCCESS);
+        ConnectionId ofBroker = daemon.routes().brokers().get(0).connection();
+        daemon.routes().connectionClosed(Set.of(ofBroker), Lease.Close.BY_SERVER);
+        setClockBack(STEP);
+
+        assertEvictionAfter(120, other);
     }
 
     @Test

@@ -76,20 +76,21 @@ class RegistrationProcessorTest {
         config = new DynamicConfig(
                 new ConfigLoader(Map.of("user.home", home.toString(), "rocketmq.home.dir", home.toString()), Map.of())
                         .load());
+        RouteChangePublisher publisher = new RouteChangePublisher(
+                Mockito.mock(MinBrokerIdNotifier.class), List.of((change, origin) -> changes.add(change)));
         processor = new RegistrationProcessor(
                 routes,
                 config,
                 decoder,
-                new RouteChangePublisher(
-                        Mockito.mock(MinBrokerIdNotifier.class), List.of((change, origin) -> changes.add(change))),
+                publisher,
                 new RegistrationResponder(
                         new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
                         config,
                         new EventLog(16, Clock.systemUTC()),
                         rejections::add,
                         new RegistrationAnomalies(routes, () -> 0)),
-                quota,
-                Runnable::run);
+                new ClockStepHeartbeats(routes, publisher, Clock.systemUTC()),
+                new RegistrationProcessor.DecodeResources(quota, Runnable::run));
     }
 
     private static Map<String, String> header() {

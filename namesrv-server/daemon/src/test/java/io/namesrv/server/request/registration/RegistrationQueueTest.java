@@ -66,19 +66,20 @@ class RegistrationQueueTest {
         KVConfigManager kvConfig =
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE);
         RouteInfoManager routes = new RouteInfoManager(() -> 0);
+        RouteChangePublisher publisher = Mockito.mock(RouteChangePublisher.class);
         processor = new RegistrationProcessor(
                 routes,
                 config,
                 decoder,
-                Mockito.mock(RouteChangePublisher.class),
+                publisher,
                 new RegistrationResponder(
                         kvConfig,
                         config,
                         new EventLog(16, Clock.systemUTC()),
                         rejection -> {},
                         new RegistrationAnomalies(routes, () -> 0)),
-                inboundQuota,
-                executorTasks::add);
+                new ClockStepHeartbeats(routes, publisher, Clock.systemUTC()),
+                new RegistrationProcessor.DecodeResources(inboundQuota, executorTasks::add));
     }
 
     private CompletableFuture<RemotingCommand> register(RemotingCommand request) throws RemotingCommandException {
