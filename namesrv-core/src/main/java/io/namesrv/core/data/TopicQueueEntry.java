@@ -7,7 +7,8 @@ import java.util.Comparator;
  * is stored separately from the queues that the broker registered. Entries are {@link Comparable}, so that a hash map
  * stays fast even if a peer registers many entries with equal hash codes.
  *
- * @param declared the queues as registered by the broker
+ * @param declared the queues as registered by the broker. They lack the write bit if a master has taken over from an
+ *     acting master, and has not registered the topic.
  * @param permOverride the permission change by an operator
  * @param restored whether the entry comes from the snapshot or a peer, and no registration has confirmed it yet
  */

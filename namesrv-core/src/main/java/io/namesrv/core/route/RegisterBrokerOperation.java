@@ -1,6 +1,7 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.ActingMasterSupport;
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerIdentityPolicy;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
@@ -59,6 +60,12 @@ final class RegisterBrokerOperation {
     /** The member that currently has the broker id; null if the id is free. */
     private final @Nullable BrokerLiveInfo holder;
 
+    /** Whether the broker becomes the master of a group in which a slave acts as master. */
+    private final boolean endsActing;
+
+    /** Whether topics stay read-only that the master may have, so that it must register its whole table. */
+    private boolean awaitsWholeTable;
+
     private final List<RegistrationConflict> conflicts = new ArrayList<>();
 
     /**
@@ -94,6 +101,11 @@ final class RegisterBrokerOperation {
             }
         }
         this.holder = withSameId;
+        this.endsActing = broker.isMaster()
+                && holder == null
+                && tables.group(broker.brokerName())
+                        .filter(BrokerData::enableActingMaster)
+                        .isPresent();
         addrs.put(broker.brokerId(), broker.brokerAddr());
     }
 
@@ -114,8 +126,9 @@ final class RegisterBrokerOperation {
             return rejection.get();
         }
         Registered result = accept(topics, deleteMissing);
-        // Conflicts and skipped topics must be handled each time, so such a registration cannot be renewed.
-        boolean renewable = conflicts.isEmpty() && result.skipped().isEmpty();
+        // Conflicts and skipped topics must be handled each time, so such a registration cannot be renewed. A renewal
+        // would not end the wait for the whole table either.
+        boolean renewable = conflicts.isEmpty() && result.skipped().isEmpty() && !awaitsWholeTable;
         tables.registrationCache.put(registration, renewable ? fingerprint : null, deleteMissing);
         return result;
     }
@@ -299,6 +312,11 @@ final class RegisterBrokerOperation {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
+        // A registration with a new data version can contain only the changed topics. The periodic one has all.
+        awaitsWholeTable = !sameVersion
+                && broker.isMaster()
+                && members.stream().anyMatch(BrokerLiveInfo::enableActingMaster)
+                && tables.registrationCache.isIncomplete(broker);
         boolean alreadyWritten = tables.registrationCache.recordPart(registration, sameVersion);
         long unconfirmed = tables.topicQueueTable.restored();
         conflicts.addAll(topics.write(transaction, alreadyWritten ? Existing.UPDATE_MAPPINGS : existing));
@@ -309,7 +327,12 @@ final class RegisterBrokerOperation {
             tables.restoredQueueDeadlines.computeIfPresent(
                     broker.brokerName(), (group, deadline) -> Math.max(deadline, now + Lease.RECONNECT_MILLIS));
         }
-        if (topics.skipped().isPresent()) {
+        if (endsActing) {
+            List<TopicEntry> missing = topics.missingTopics();
+            UnregisteredTopics.keepReadOnly(tables, transaction, registration, missing);
+            awaitsWholeTable = !missing.isEmpty();
+        }
+        if (topics.skipped().isPresent() || awaitsWholeTable) {
             tables.registrationCache.markIncomplete(broker);
         }
     }

@@ -35,7 +35,7 @@ final class RegistrationCache {
     /** broker name → the parts of the member that has written the topics of the group last. */
     private final Map<String, Parts> parts = new HashMap<>();
 
-    /** The brokers whose last registration was written only in part. */
+    /** The brokers whose last registration was written only in part, or may have lacked some of their topics. */
     private final Set<BrokerKey> incomplete = new HashSet<>();
 
     /**
@@ -109,7 +109,7 @@ final class RegistrationCache {
         parts.remove(brokerName);
     }
 
-    /** Records that the last registration was written only in part, so that its repetition is written again. */
+    /** Records that the tables need a broker's whole table, so that a repeated registration is written again. */
     void markIncomplete(Broker broker) {
         remove(broker);
         incomplete.add(BrokerKey.of(broker));

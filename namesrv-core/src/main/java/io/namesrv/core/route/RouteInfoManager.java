@@ -384,7 +384,8 @@ public final class RouteInfoManager {
 
     /**
      * Returns whether a broker should register again even if its data version is unchanged. This is the case if its
-     * lease is detached, or if its last registration was written only in part, for example because of a limit.
+     * lease is detached, if its last registration was written only in part, for example because of a limit, or if it has
+     * taken over from an acting master without registering all topics of its group.
      */
     public boolean isRegistrationIncomplete(BrokerLiveInfo broker) {
         return broker.lease().state() == Lease.State.DETACHED

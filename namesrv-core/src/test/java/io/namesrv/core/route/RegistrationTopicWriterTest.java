@@ -117,7 +117,7 @@ class RegistrationTopicWriterTest {
     void write_bit_is_visible_again_when_a_master_registers() {
         tables.register(slave().acting());
 
-        tables.register(master().acting().topics());
+        tables.register(master().acting());
 
         assertThat(tables.perm("orders")).contains(6);
         assertThat(tables.perm("TBW102")).contains(7);

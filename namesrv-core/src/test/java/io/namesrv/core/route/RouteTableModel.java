@@ -140,6 +140,10 @@ final class RouteTableModel {
         Declared(QueueData queue, char mark) {
             this(queue, mark, false);
         }
+
+        boolean takesSends() {
+            return queue.writeQueueNums() > 0 && (mark == 'a' || (mark == ' ' && (queue.perm() & 2) != 0));
+        }
     }
 
     /** The expected result of a registration. */
@@ -195,6 +199,13 @@ final class RouteTableModel {
         }
         Map<String, SortedMap<Long, String>> before = groups(Member::isAnnounced);
 
+        boolean endsActing = first
+                && r.broker().brokerId() == 0
+                && members.stream()
+                        .filter(p -> p.name().equals(r.broker().brokerName()))
+                        .min(Comparator.comparingLong(Member::rank))
+                        .filter(p -> p.registration.broker().enableActingMaster())
+                        .isPresent();
         long rank = r.broker().hasRole() ? r.broker().brokerId() : Long.MAX_VALUE;
         String cluster = members.stream()
                 .filter(p -> p.name().equals(r.broker().brokerName()) && p.rank() < rank)
@@ -267,6 +278,9 @@ final class RouteTableModel {
             }
         }
         removeOrphans();
+        if (endsActing) {
+            keepMissingTopicsReadOnly(r);
+        }
 
         Optional<MasterAddress> master = r.broker().brokerId() == 0
                 ? Optional.empty()
@@ -314,6 +328,31 @@ final class RouteTableModel {
                 mappings.remove(mapping.topic());
             }
         }
+    }
+
+    private void keepMissingTopicsReadOnly(Registration r) {
+        String name = r.broker().brokerName();
+        Set<String> missing = new HashSet<>(topics.keySet());
+        missing.removeIf(topic -> !topics.getOrDefault(topic, Map.of()).containsKey(name));
+        missing.removeAll(r.table().skipped());
+        r.table().topics().forEach(t -> missing.remove(t.topicName()));
+        Declared template = topics.getOrDefault("TBW102", Map.of()).get(name);
+        boolean createsTopics = template != null
+                && (template.queue().perm() & 1) != 0
+                && (!missing.contains("TBW102") || missing.stream().anyMatch(topic -> topic.startsWith("rmq_sys_")));
+        topics.forEach((topic, rows) -> {
+            boolean hasOtherWriter = rows.entrySet().stream()
+                    .filter(row -> !row.getKey().equals(name) && !withheld.contains(row.getKey()))
+                    .filter(row -> row.getValue().takesSends())
+                    .anyMatch(row -> members.stream()
+                            .anyMatch(p -> p.name().equals(row.getKey()) && p.id() == 0 && p.isVisible()));
+            if (missing.contains(topic) && (hasOtherWriter || !createsTopics)) {
+                rows.computeIfPresent(
+                        name,
+                        (key, row) ->
+                                new Declared(row.queue().withPerm(row.queue().perm() & ~2), ' ', row.restored()));
+            }
+        });
     }
 
     Removal unregister(String cluster, String name, String addr) {

@@ -11,6 +11,8 @@ import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestBroker.Topic;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,18 @@ public abstract class ProblemsFixture {
             lines.addAll(problem.getList("commands", String.class));
         }
         return lines.stream().map(this::stable).toList();
+    }
+
+    /** Returns the sentences and the commands of a verdict. */
+    protected List<String> verdict(String topic) throws Exception {
+        JSONObject verdict = http.json("/api/v1/explain?topic=" + URLEncoder.encode(topic, StandardCharsets.UTF_8))
+                .getJSONObject("verdict");
+        return Stream.concat(
+                        verdict.getList("sentences", JSONObject.class).stream()
+                                .map(sentence -> sentence.getString("text")),
+                        verdict.getList("commands", String.class).stream())
+                .map(this::stable)
+                .toList();
     }
 
     protected void awaitProblems(String... lines) {

@@ -184,7 +184,7 @@ public final class ExplainEndpoint {
             if (!view.isNone()) {
                 explainAddresses(steps, members, view);
             }
-            published.ifPresent(data -> steps.add(explainPermission(queue.declared(), data)));
+            published.ifPresent(data -> steps.add(explainPermission(topic.topic(), queue.declared(), data, members)));
             if (sources.silence().stoppedGroups().contains(queue.brokerName())) {
                 steps.add(new Step("write stop", false, queue.brokerName(), WRITE_STOP));
             }
@@ -255,7 +255,14 @@ public final class ExplainEndpoint {
     }
 
     /** The verdict names the cause of a difference. */
-    private static Step explainPermission(QueueData declared, QueueData published) {
+    private Step explainPermission(
+            String topic, QueueData declared, QueueData published, List<BrokerLiveInfo> members) {
+        boolean isCopy = members.stream().anyMatch(member -> member.broker().isMaster() && !member.hasRegisteredHere());
+        if (sources.anomalies().isLowered(topic, declared)
+                || (isCopy && sources.anomalies().mayBeLowered(declared))) {
+            String text = "permission " + published.perm() + ", not confirmed by the master";
+            return new Step("permission", false, published.brokerName(), text);
+        }
         boolean unchanged = published.perm() == declared.perm();
         String comparison = unchanged ? ", as declared by the broker" : " instead of the declared " + declared.perm();
         return new Step("permission", unchanged, published.brokerName(), "permission " + published.perm() + comparison);

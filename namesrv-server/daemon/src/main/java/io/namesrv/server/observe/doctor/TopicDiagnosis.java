@@ -25,6 +25,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.peer.compare.ComparisonResult;
+import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,13 +174,13 @@ final class TopicDiagnosis {
                         queues.stream()
                                 .filter(entry ->
                                         !isWritable(topic, entry) || states.denies(entry.brokerName(), PermName.READ))
-                                .map(this::obstacleOf),
+                                .map(entry -> obstacleOf(topic, entry)),
                         lost.stream().map(this::obstacleOf))
                 .sorted(Comparator.comparing(Obstacle::group))
                 .toList();
     }
 
-    private Obstacle obstacleOf(TopicQueueEntry entry) {
+    private Obstacle obstacleOf(String topic, TopicQueueEntry entry) {
         String group = entry.brokerName();
         BrokerData data = states.groups().get(group);
         String cluster = data == null ? "" : data.cluster();
@@ -191,6 +192,9 @@ final class TopicDiagnosis {
         } else if (states.denies(group, PermName.READ)) {
             Phrase clause = Phrase.of("{} is write-only (brokerPermission)", group);
             return new Obstacle(cluster, entry.declared(), GroupState.READ_ONLY, clause, Instant.MAX);
+        } else if (isLowered(topic, entry)) {
+            Phrase clause = Phrase.of("{} stopped registering it", group);
+            return new Obstacle(cluster, entry.declared(), state, clause, Instant.MAX);
         } else if (states.isDrained(entry)
                 && (ClusterBalance.isActive(entry.declared())
                         || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)) {
@@ -299,7 +303,10 @@ final class TopicDiagnosis {
             return unavailable(new TruncatedNames(1, List.of(topic)), List.of(), similar);
         }
         List<String> commands = similar.stream()
-                .flatMap(row -> create(topic, row.queues(), row.queues().brokerName()).stream())
+                .map(row -> row.reason() == RemovalReason.NO_LONGER_REGISTERED
+                        ? repaired(topic, row.queues())
+                        : row.queues())
+                .flatMap(queues -> create(topic, queues, queues.brokerName()).stream())
                 .toList();
         return new Finding(topic, Phrase.of("Clients get no route for {}: {}.", topic, describe(last)))
                 .advising(
@@ -321,24 +328,42 @@ final class TopicDiagnosis {
     /** Describes the topics that a master no longer registers, although they are still in its routes. */
     Optional<Finding> stale(String group, Stream<String> topics) {
         NameSampler<QueueData> stale = new NameSampler<>(Findings.LIMIT);
+        boolean createsTopics = autoCreators().contains(group);
         for (String topic :
                 topics.filter(name -> TopicKind.of(name) == TopicKind.NORMAL).toList()) {
             queuesOf(topic).stream()
                     .filter(entry -> entry.brokerName().equals(group))
+                    .filter(entry -> !createsTopics || isLowered(topic, entry)) // no send creates a read-only topic
                     .forEach(entry -> stale.add(topic, entry.declared()));
         }
         TruncatedNames names = stale.names();
-        if (names.total() == 0 || !withMaster.contains(group) || autoCreators().contains(group)) {
+        if (names.total() == 0 || !withMaster.contains(group)) {
             return Optional.empty();
         }
         List<String> commands = new ArrayList<>();
-        stale.first().forEach((topic, queues) -> commands.addAll(create(topic, queues, group)));
+        stale.first().forEach((topic, queues) -> commands.addAll(create(topic, repaired(topic, queues), group)));
         Phrase cause = Phrase.of(
                 "The master of {} no longer registers topics that are still in its routes: {}.",
                 group,
                 Phrase.join(names.items(), names.total()));
         return Optional.of(
                 new Finding(group, cause, names.items(), List.of()).advising(Advice.RESTORE_TOPICS, commands));
+    }
+
+    private boolean isLowered(String topic, TopicQueueEntry entry) {
+        return sources.anomalies().isLowered(topic, entry.declared());
+    }
+
+    /** Returns the queues with which to create a topic that a master lacks. It stays read-only if its other groups have it so. */
+    private QueueData repaired(String topic, QueueData queues) {
+        List<QueueData> others = queuesOf(topic).stream()
+                .filter(entry -> !isLowered(topic, entry))
+                .map(TopicQueueEntry::declared)
+                .toList();
+        boolean writable = others.isEmpty() || others.stream().anyMatch(this::expectsWrites);
+        return writable && sources.anomalies().mayBeLowered(queues)
+                ? queues.withPerm(queues.perm() | PermName.WRITE)
+                : queues;
     }
 
     /**

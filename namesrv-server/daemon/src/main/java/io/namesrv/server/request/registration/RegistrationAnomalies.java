@@ -3,11 +3,14 @@ package io.namesrv.server.request.registration;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.MemberEdit;
+import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
@@ -23,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -160,9 +164,44 @@ public final class RegistrationAnomalies {
             topics = stale.getOrDefault(group, new StaleTopics());
             putLatest(stale, group, topics);
         }
+        if (registered.first()) {
+            topics.recordEntry(loweredTopics(registered), routes.topicsOfBroker(group));
+        }
         if (topics.record(registration, returned, newStore, () -> routes.topicsOfBroker(group), clock.millis())) {
             routes.expireRestoredTopics(group, StaleTopics.RETURN_MILLIS);
         }
+    }
+
+    private static Set<String> loweredTopics(Registered registered) {
+        return registered.change().edits().stream()
+                .flatMap(edit -> edit instanceof QueueEdit queue ? Stream.of(queue) : Stream.empty())
+                .filter(edit -> edit.after()
+                        .filter(queue -> !hasWritePerm(queue.declared()))
+                        .isPresent())
+                .map(QueueEdit::topic)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasWritePerm(QueueData queues) {
+        return (queues.perm() & PermName.WRITE) != 0;
+    }
+
+    /**
+     * Returns whether this server may have removed the write bit of queues, if the master of their group lacks the topic.
+     * The tables do not distinguish this from a topic that was read-only before.
+     */
+    public boolean mayBeLowered(QueueData queues) {
+        return !hasWritePerm(queues)
+                && routes.membersOfGroup(queues.brokerName()).stream().anyMatch(BrokerLiveInfo::enableActingMaster);
+    }
+
+    /** Returns whether the master lacks a topic, so that its read-only permission may not be the broker's. */
+    public boolean isLowered(String topic, QueueData queues) {
+        StaleTopics topics;
+        synchronized (this) {
+            topics = stale.get(queues.brokerName());
+        }
+        return topics != null && topics.isOmitted(topic) && mayBeLowered(queues);
     }
 
     private static Optional<DataVersion> versionOfRestoredMaster(Registered registered, String group) {
@@ -215,10 +254,16 @@ public final class RegistrationAnomalies {
                 .map(Denial::cause);
     }
 
-    /** Returns the topics that each master no longer registers. They may have been deleted since. */
+    /** Returns the topics that each master no longer registers. They may have been deleted since. Forgets removed groups. */
     public Map<String, Set<String>> staleTopics() {
         Map<String, Set<String>> topics = new HashMap<>();
-        staleByGroup().forEach((group, ofGroup) -> topics.put(group, ofGroup.confirmed(clock.millis())));
+        staleByGroup().forEach((group, ofGroup) -> {
+            if (routes.topicCount(group) > 0) {
+                topics.put(group, ofGroup.confirmed(clock.millis()));
+            } else {
+                forgetStale(group, ofGroup);
+            }
+        });
         topics.values().removeIf(Set::isEmpty);
         return topics;
     }
@@ -229,6 +274,10 @@ public final class RegistrationAnomalies {
                 .filter(entry -> entry.getValue().isOmitted(topic))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    private synchronized void forgetStale(String group, StaleTopics topics) {
+        stale.remove(group, topics);
     }
 
     private synchronized Map<String, StaleTopics> staleByGroup() {

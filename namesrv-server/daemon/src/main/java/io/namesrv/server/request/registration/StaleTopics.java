@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The topics that are in the routes of one group, although its master no longer registers them. Routes outlive a topic
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <p>One registration proves little. A broker registers new topics without the others, and can split its table into
  * several registrations. An omitted topic is therefore only a suspect until a time has passed. A master that
- * evidently splits its table has no suspects. Thread-safe.
+ * evidently splits its table has no suspects, apart from its {@link LoweredTopics}. Thread-safe.
  */
 final class StaleTopics {
     /** A master that returns registers its whole table. Further parts normally follow within this time. */
@@ -47,6 +48,8 @@ final class StaleTopics {
     /** The time from which each omitted topic counts as stale. */
     private Map<String, Long> staleFrom = new HashMap<>();
 
+    private LoweredTopics lowered = new LoweredTopics(Set.of());
+
     /** The system topics of the latest registration that had any. */
     private Set<String> previousSystemTopics = Set.of();
 
@@ -69,12 +72,13 @@ final class StaleTopics {
         Set<String> topics = registration.table().topics().stream()
                 .map(TopicConfig::topicName)
                 .collect(Collectors.toSet());
+        Set<String> systemTopics = systemTopicsOf(group, topics);
         topics.forEach(staleFrom::remove);
+        lowered.record(topics, systemTopics);
         if (!returned && topics.size() <= 1) {
             return false;
         }
         boolean seemsWhole = false;
-        Set<String> systemTopics = systemTopicsOf(group, topics);
         if (isPart(systemTopics)) {
             staleFrom.clear();
         } else if (returned || !systemTopics.isEmpty()) {
@@ -94,6 +98,17 @@ final class StaleTopics {
             previousSystemTopics = systemTopics;
         }
         return seemsWhole;
+    }
+
+    /**
+     * Records that a master has entered the group. Call it before {@link #record}.
+     *
+     * @param changed the topics that its registration has changed, and that are read-only now
+     */
+    synchronized void recordEntry(Set<String> changed, Collection<String> routed) {
+        lowered = new LoweredTopics(routed.stream()
+                .filter(topic -> changed.contains(topic) || lowered.contains(topic))
+                .collect(Collectors.toSet()));
     }
 
     /** Returns the topics that a broker creates for itself. Only a whole table, or a part of it, contains them. */
@@ -119,14 +134,13 @@ final class StaleTopics {
 
     /** Returns whether a topic is a suspect or stale. */
     synchronized boolean isOmitted(String topic) {
-        return staleFrom.containsKey(topic);
+        return staleFrom.containsKey(topic) || lowered.contains(topic);
     }
 
     synchronized Set<String> confirmed(long now) {
-
-        return staleFrom.entrySet().stream()
+        Stream<String> suspects = staleFrom.entrySet().stream()
                 .filter(entry -> entry.getValue() <= now)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+                .map(Map.Entry::getKey);
+        return Stream.concat(suspects, lowered.confirmed().stream()).collect(Collectors.toSet());
     }
 }

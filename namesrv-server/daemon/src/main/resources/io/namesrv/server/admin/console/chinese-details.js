@@ -107,6 +107,7 @@ export const CHINESE_DETAILS = {
   'no broker of this group is registered, its queues are omitted': '该组没有已注册的 Broker，其队列已省略',
   'no broker of this group is available, its queues are omitted': '该组没有可用的 Broker，其队列已省略',
   'permission {}, as declared by the broker': '权限为 {0}，与 Broker 声明的一致',
+  'permission {}, not confirmed by the master': '权限为 {0}，未经 Master 确认',
   'permission {} instead of the declared {}': '权限为 {0}，而 Broker 声明的是 {1}',
   'the master is silent; responses omit its write permission, except for order topics, static topics and the last writable group':
     'Master 无响应；响应中不含它的写权限，但顺序主题、静态主题和最后一个可写的 Broker 组除外',

@@ -20,13 +20,9 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,18 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the list of problems and the verdicts on topics in incidents. */
 class DiagnosesDaemonTest extends ProblemsFixture {
-    /** Returns the sentences and the commands of a verdict. */
-    private List<String> verdict(String topic) throws Exception {
-        JSONObject verdict = http.json("/api/v1/explain?topic=" + URLEncoder.encode(topic, StandardCharsets.UTF_8))
-                .getJSONObject("verdict");
-        return Stream.concat(
-                        verdict.getList("sentences", JSONObject.class).stream()
-                                .map(sentence -> sentence.getString("text")),
-                        verdict.getList("commands", String.class).stream())
-                .map(this::stable)
-                .toList();
-    }
-
     @Test
     void declared_permissions_and_drained_order_topics_are_no_error() throws Exception {
         daemon.with("orderMessageEnable", true).restart();

@@ -1,0 +1,208 @@
+package io.namesrv.server.observe.doctor;
+
+import static io.namesrv.server.support.TestBroker.numbered;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.server.support.ProblemsFixture;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests the routes and diagnoses after a master has returned to an acting master without some topics. */
+final class ReturningMasterDaemonTest extends ProblemsFixture {
+    private static final String CAUSE =
+            "The master of b1 no longer registers topics that are still in its routes: orders.";
+    private static final String PROBLEM = "topic_unavailable: " + CAUSE;
+    private static final String REPAIR = "mqadmin updateTopic -t orders -r 4 -w 4 -p 6 -b 10.1.0.2:10911";
+    private static final String NOT_CONFIRMED = "permission 4, not confirmed by the master";
+
+    private static final Topic OWN = new Topic("b1");
+    private static final Topic SELF_TEST = new Topic("SELF_TEST_TOPIC");
+    private static final Topic TEMPLATE = new Topic("TBW102").perm(7);
+    private static final Topic ORDERS = new Topic("orders");
+    private static final Topic BILLS = new Topic("bills");
+
+    private final TestBroker master = numbered(1).with("enableActingMaster", true);
+    private final TestBroker slave = master.id(1).addr("10.2.0.1:10911");
+
+    @RegisterExtension
+    final TestDaemon peer = new TestDaemon();
+
+    private void returnWithoutOrders() throws IOException {
+        daemon.register(slave.topics(OWN, ORDERS, BILLS), master.topics(OWN, BILLS));
+        clock.advance(3_000);
+    }
+
+    private static TestBroker otherGroup(Topic orders) {
+        return numbered(2).topics(new Topic("b2"), orders, BILLS);
+    }
+
+    private static Map<String, Integer> perms(TestDaemon server, String topic) {
+        return server.controller().route(topic).orElseThrow().queueDatas().stream()
+                .collect(Collectors.toMap(QueueData::brokerName, QueueData::perm));
+    }
+
+    private List<String> permissionSteps(String topic) throws Exception {
+        return http.json("/api/v1/explain?topic=" + topic).getList("steps", JSONObject.class).stream()
+                .filter(step -> step.getString("step").equals("permission"))
+                .map(step -> step.getString("text"))
+                .toList();
+    }
+
+    private boolean mustRegister(TestBroker broker) throws IOException {
+        return Boolean.parseBoolean(
+                daemon.request(broker.queryDataVersion()).fields().get("changed"));
+    }
+
+    @Test
+    void repair_makes_the_topic_writable_and_ends_the_problem() throws Exception {
+        daemon.register(otherGroup(ORDERS));
+        returnWithoutOrders();
+
+        assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4, "b2", 6));
+        assertThat(problems()).containsExactly(PROBLEM, REPAIR);
+        assertThat(verdict("orders")).startsWith(CAUSE).endsWith(REPAIR);
+        assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED, "permission 6, as declared by the broker");
+
+        daemon.register(master.counter(2).topics(ORDERS));
+
+        assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 6, "b2", 6));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void repair_keeps_a_topic_read_only_if_its_other_groups_have_it_so() throws Exception {
+        daemon.register(otherGroup(ORDERS.perm(4)));
+        returnWithoutOrders();
+
+        assertThat(problems()).containsExactly(PROBLEM, REPAIR.replace("-p 6", "-p 4"));
+    }
+
+    @Test
+    void repair_makes_a_topic_writable_that_two_masters_lack() throws Exception {
+        TestBroker other = otherGroup(ORDERS).with("enableActingMaster", true);
+        daemon.register(other.id(1).addr("10.2.0.2:10911"), other.topics(new Topic("b2"), BILLS));
+        returnWithoutOrders();
+
+        assertThat(verdict("orders"))
+                .filteredOn(line -> line.startsWith("mqadmin"))
+                .singleElement()
+                .asString()
+                .contains("-p 6");
+    }
+
+    @Test
+    void topic_that_the_master_registers_as_read_only_counts_as_declared() throws Exception {
+        daemon.register(slave.topics(OWN, ORDERS, BILLS), master.topics(OWN, BILLS.perm(4)));
+        clock.advance(3_000);
+
+        assertThat(problems()).containsExactly(PROBLEM, REPAIR);
+        assertThat(permissionSteps("bills")).containsExactly("permission 4, as declared by the broker");
+    }
+
+    @Test
+    void master_that_creates_topics_is_reported_only_for_those_that_get_no_sends() throws Exception {
+        daemon.register(otherGroup(ORDERS));
+        daemon.register(slave.topics(OWN, TEMPLATE, ORDERS, BILLS, new Topic("single")));
+        daemon.register(master.topics(OWN, TEMPLATE, BILLS));
+        clock.advance(3_000);
+
+        assertThat(perms(daemon, "single")).isEqualTo(Map.of("b1", 6));
+        assertThat(problems()).filteredOn(line -> !line.contains("single")).containsExactly(PROBLEM, REPAIR);
+    }
+
+    @Test
+    void verdict_does_not_blame_the_permission_if_the_other_group_is_drained() throws Exception {
+        daemon.register(otherGroup(ORDERS));
+        returnWithoutOrders();
+        drain("b2");
+
+        assertThat(verdict("orders"))
+                .startsWith("Producers cannot send to orders: b1 stopped registering it and b2 is drained.");
+    }
+
+    @Test
+    void master_that_splits_its_table_is_reported_only_for_topics_that_no_part_contains() throws Exception {
+        Topic last = new Topic("last");
+        daemon.register(slave.topics(OWN, SELF_TEST, ORDERS, BILLS, last));
+        List<TestBroker> parts = List.of(
+                master.topics(OWN, BILLS),
+                master.topics(SELF_TEST, new Topic("%RETRY%d")),
+                master.topics(new Topic("%RETRY%a"), new Topic("%RETRY%b")),
+                master.topics(last, new Topic("%RETRY%c")));
+        for (int i = 0; i < parts.size(); i++) {
+            daemon.register(parts.get(i).counter(i + 1));
+            clock.advance(20_000); // another name server hangs
+            assertThat(problems()).noneMatch(line -> line.startsWith("topic_unavailable"));
+        }
+        daemon.register(parts.get(0).counter(5));
+
+        assertThat(perms(daemon, "last")).isEqualTo(Map.of("b1", 6));
+        assertThat(problems()).startsWith(PROBLEM, REPAIR);
+        assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED);
+    }
+
+    /** With {@code forceRegister=false}, a broker sends its whole table only if request 322 reports a change. */
+    @Test
+    void master_is_asked_for_its_whole_table_after_registrations_of_only_new_topics() throws Exception {
+        daemon.register(slave.topics(OWN, ORDERS, BILLS));
+        List<Topic> added = Stream.of("n1", "n2", "n3", "n4").map(Topic::new).toList();
+        TestBroker latest = master.counter(3).topics(added.get(2), added.get(3));
+        daemon.register(master.counter(2).topics(added.get(0), added.get(1)), latest);
+        assertThat(mustRegister(latest)).isTrue();
+
+        daemon.register(latest.topics(
+                Stream.concat(added.stream(), Stream.of(OWN, ORDERS, BILLS)).toArray(Topic[]::new)));
+
+        assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 6));
+        assertThat(mustRegister(latest)).isFalse();
+    }
+
+    @Test
+    void master_that_really_lacks_topics_is_asked_only_once() throws Exception {
+        returnWithoutOrders();
+        assertThat(mustRegister(master)).isTrue();
+
+        daemon.register(master.topics(OWN, BILLS));
+
+        assertThat(mustRegister(master)).isFalse();
+    }
+
+    @Test
+    void topic_stays_read_only_after_a_restart_and_keeps_its_repair_when_it_expires() throws Exception {
+        daemon.with("routeSnapshotEnable", true).restart();
+        returnWithoutOrders();
+
+        daemon.restart();
+        assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4));
+        assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED);
+
+        daemon.register(master.topics(OWN, BILLS));
+        clock.advance(3_001);
+        daemon.internals().scanNow();
+        assertThat(daemon.controller().route("orders")).isEmpty();
+        assertThat(verdict("orders")).endsWith(REPAIR);
+    }
+
+    @Test
+    void topic_stays_read_only_after_a_start_from_a_peer() throws Exception {
+        returnWithoutOrders();
+
+        peer.with("bootstrapPeers", daemon.address())
+                .with("bootstrapTimeoutSeconds", 600)
+                .restart();
+        peer.register(slave.topics(OWN, ORDERS, BILLS), master.topics(OWN, BILLS));
+
+        assertThat(perms(peer, "orders")).isEqualTo(Map.of("b1", 4));
+        assertThat(perms(peer, "bills")).isEqualTo(Map.of("b1", 6));
+    }
+}
