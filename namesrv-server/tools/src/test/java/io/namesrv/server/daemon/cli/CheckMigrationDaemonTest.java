@@ -6,23 +6,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.client.NamesrvClient;
+import io.namesrv.server.client.NamesrvClientOptions;
 import io.namesrv.server.config.TlsOptionsLoader;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.MutualTls;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -39,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests {@code mqnamesrv check-config --migration}. {@code MigrationCheckFieldTest} uses Apache's real server. */
 @EnabledOnOs(OS.LINUX)
 final class CheckMigrationDaemonTest {
+    private static final Duration FIRST_HANDSHAKE = Duration.ofMinutes(2);
     private static final String ORDERS = "ORDER_TOPIC_CONFIG";
     private static final String CANNOT_COMPARE = "cannot compare with the old server: ";
     private static final String SAVE_AGAIN =
@@ -111,7 +119,7 @@ final class CheckMigrationDaemonTest {
         Map<String, String> tls = new MutualTls(home).properties(true);
         String options = tls.entrySet().stream().map(option -> "-D" + option).collect(Collectors.joining(" "));
         try (DaemonProcess old = startWith(options)) {
-            invocation.with("listenPort", old.awaitStarted());
+            invocation.with("listenPort", awaitTlsResponse(old, tls));
 
             List<String> errors = errors();
             assertThat(errors)
@@ -131,7 +139,7 @@ final class CheckMigrationDaemonTest {
     @Test
     void peers_without_tls_are_a_warning_if_the_old_server_enforces_it() throws Exception {
         try (DaemonProcess old = startWith("-Dtls.server.mode=enforcing")) {
-            int port = old.awaitStarted();
+            int port = awaitTlsResponse(old, Map.of());
             invocation.with("listenPort", port).property("tls.server.mode", "enforcing");
             assertPlainOk();
 
@@ -143,14 +151,47 @@ final class CheckMigrationDaemonTest {
         }
     }
 
+    /**
+     * Completes one request over TLS, and returns the server's port. The first handshake loads the TLS code of both JVMs
+     * and can generate a key. On a busy machine, this takes longer than the command waits.
+     */
+    private static int awaitTlsResponse(DaemonProcess server, Map<String, String> tlsOptions) throws Exception {
+        int port = server.awaitStarted();
+        SslContext tls = ReloadingSslContexts.newClientContext(TlsOptionsLoader.loadForCommand(tlsOptions, Map.of()));
+        ClientOptions usual = ClientOptions.DEFAULT;
+        ClientOptions patient = new ClientOptions(
+                FIRST_HANDSHAKE,
+                usual.idle(),
+                usual.pendingMax(),
+                usual.answerMax(),
+                usual.serializeType(),
+                usual.protocolVersion(),
+                usual.nativeTransport(),
+                usual.credentials());
+        NamesrvClientOptions options =
+                NamesrvClientOptions.DEFAULT.withRequestTimeout(FIRST_HANDSHAKE).withRemoting(patient);
+        try (NamesrvClient client = new NamesrvClient("127.0.0.1:" + port, options, () -> Optional.of(tls))) {
+            assertThat(client.askEachForRoute("t1").join().complete()).isTrue();
+        }
+        return port;
+    }
+
     private DaemonProcess startWith(String options) throws IOException {
         Path oldHome = Files.createDirectory(home.resolve("old"));
         Map<String, String> environment = Map.of(
-                "JAVA_TOOL_OPTIONS", options,
-                "ROCKETMQ_HOME", oldHome.toString(),
-                "NAMESRV_CONF_BIND_ADDRESS", "127.0.0.1",
-                "NAMESRV_CONF_LISTEN_PORT", "0",
-                "NAMESRV_CONF_ADMIN_PORT", "0");
+                "JAVA_TOOL_OPTIONS",
+                options,
+                "ROCKETMQ_HOME",
+                oldHome.toString(),
+                "NAMESRV_CONF_BIND_ADDRESS",
+                "127.0.0.1",
+                "NAMESRV_CONF_LISTEN_PORT",
+                "0",
+                "NAMESRV_CONF_HANDSHAKE_DEADLINE_MILLIS",
+                Long.toString(FIRST_HANDSHAKE.toMillis()),
+                "NAMESRV_CONF_ADMIN_PORT",
+                "0");
+        invocation.with("handshakeDeadlineMillis", FIRST_HANDSHAKE.toMillis());
         return new DaemonProcess(oldHome, environment, List.of());
     }
 
