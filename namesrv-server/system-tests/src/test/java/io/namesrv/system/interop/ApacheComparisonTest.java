@@ -67,6 +67,7 @@ final class ApacheComparisonTest {
         REGISTER_SLAVE,
         STOP,
         FAIL_OVER,
+        REPLACE_STORE,
         UPDATE_TOPIC,
         UPDATE_SINGLE_TOPIC,
         DELETE_TOPIC,
@@ -106,7 +107,10 @@ final class ApacheComparisonTest {
                         .with("enableActingMaster", i % 2 == 0)
                         .with("__ZONE_NAME", pick(ZONES));
                 groups.add(new ComparedGroup(
-                        template, sloppy ? pick(files).read(host) : host, () -> new ComparedConnection(ours, apache)));
+                        template,
+                        sloppy ? pick(files).read(host) : host,
+                        i % 3 == 1,
+                        () -> new ComparedConnection(ours, apache)));
             }
             for (int step = 1; step <= STEPS; step++) {
                 Change change = pick(List.of(Change.values()));
@@ -130,6 +134,7 @@ final class ApacheComparisonTest {
             case REGISTER_SLAVE -> group.register(random.nextInt(1, 3));
             case STOP -> group.stop(random.nextInt(3), random.nextBoolean());
             case FAIL_OVER -> group.failOver();
+            case REPLACE_STORE -> group.replaceStore();
             case UPDATE_TOPIC -> {
                 for (ComparedGroup target : random.nextBoolean() ? groups : List.of(group)) {
                     target.updateTopic(topic);
@@ -151,6 +156,7 @@ final class ApacheComparisonTest {
                     client.compare(route(group.name()));
                 }
                 // Topics whose permission is not 6 now differ (bug 14), until the master registers a change.
+                group.restoreTopics();
                 group.putTopic(topic);
                 group.register(ComparedGroup.MASTER);
             }

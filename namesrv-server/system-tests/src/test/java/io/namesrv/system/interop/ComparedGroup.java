@@ -5,6 +5,7 @@ import static io.namesrv.remoting.protocol.RequestCode.REGISTER_TOPIC_IN_NAMESRV
 
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicKind;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -18,27 +19,43 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
-/** A simulated broker group whose members each have a {@link ComparedConnection}. */
+/**
+ * A simulated broker group whose members each have a {@link ComparedConnection} and their own topics. A slave copies the
+ * master's topics only when it registers.
+ */
 final class ComparedGroup implements Closeable {
     static final int MASTER = 0;
 
-    private record Member(String address, String haAddress, ComparedConnection connection) {}
+    private record Member(String address, String haAddress, ComparedConnection connection, Map<String, Topic> topics) {}
 
     private final TestBroker template;
     private final String host;
     private final Callable<ComparedConnection> connector;
     private final NavigableMap<Integer, Member> members = new TreeMap<>();
+    private final boolean mayLackTopics;
+
+    /** The topics of the master, also while it is stopped. */
     private final Map<String, Topic> topics = new TreeMap<>();
+
+    /** The latest settings of all topics that were not deleted, including those that the master has lost. */
+    private final Map<String, Topic> createdTopics = new TreeMap<>();
+
     private int lastPort = 10_911;
     private long elections;
     private long topicChanges;
 
     /** Creates a group without members. All members will have the cluster, name and header fields of the template. */
-    ComparedGroup(TestBroker template, String host, Callable<ComparedConnection> connector) {
+    ComparedGroup(TestBroker template, String host, boolean createsTopics, Callable<ComparedConnection> connector) {
         this.template = template;
         this.host = host;
         this.connector = connector;
-        putTopic(new Topic("TBW102").perm(7));
+        // The permission of a topic that such a master lacks can differ ("Registration and removal").
+        this.mayLackTopics =
+                !(createsTopics && template.fields().get("enableActingMaster").equals("true"));
+        if (createsTopics) {
+            putTopic(new Topic("TBW102").perm(7));
+        }
+        putTopic(new Topic("SELF_TEST_TOPIC").queues(1));
         putTopic(new Topic(template.name()).queues(1));
     }
 
@@ -62,21 +79,48 @@ final class ComparedGroup implements Closeable {
 
     void putTopic(Topic topic) {
         topics.put(topic.name(), topic);
+        createdTopics.put(topic.name(), topic);
         topicChanges++;
     }
 
     void removeTopic(String topic) {
         topics.remove(topic);
+        createdTopics.remove(topic);
+        members.values().forEach(member -> member.topics().remove(topic));
         topicChanges++;
+    }
+
+    /** Gives the master the topics that it has lost. */
+    void restoreTopics() {
+        topics.putAll(createdTopics);
+        topicChanges++;
+    }
+
+    /** Kills the master, and starts it with only its system topics. */
+    void replaceStore() throws Exception {
+        stop(MASTER, false);
+        if (mayLackTopics) {
+            topics.keySet().removeIf(topic -> TopicKind.of(topic, name()::equals) != TopicKind.SYSTEM);
+            topicChanges++;
+        }
+        register(MASTER);
     }
 
     /** Registers a member with all topics. If the member is not running, it starts at a new address. */
     void register(int id) throws Exception {
         if (!members.containsKey(id)) {
             lastPort += 2;
-            members.put(id, new Member(host + ":" + lastPort, host + ":" + (lastPort + 1), connector.call()));
+            members.put(
+                    id,
+                    new Member(host + ":" + lastPort, host + ":" + (lastPort + 1), connector.call(), new TreeMap<>()));
         }
+        member(id).topics().clear();
+        member(id).topics().putAll(topics);
         member(id).connection().change(broker(id).register());
+        if (id == MASTER && !topics.keySet().equals(createdTopics.keySet())) {
+            // namesrv asks a new master for a second registration ("Registration and removal").
+            member(id).connection().change(broker(id).register());
+        }
     }
 
     /** Changes a topic, which the master then registers alone, as after {@code mqadmin updateTopic}. */
@@ -117,12 +161,16 @@ final class ComparedGroup implements Closeable {
         members.remove(id);
     }
 
-    /** Kills the master, and promotes a slave if there is one. */
+    /** Kills the master, and promotes a slave if there is one. The slave can lack the latest changes. */
     void failOver() throws Exception {
         stop(MASTER, false);
         if (!members.isEmpty()) {
             members.put(MASTER, members.pollLastEntry().getValue());
             elections++;
+            if (mayLackTopics) {
+                topics.clear();
+                topics.putAll(member(MASTER).topics());
+            }
             register(MASTER);
         }
     }

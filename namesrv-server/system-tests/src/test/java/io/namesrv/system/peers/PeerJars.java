@@ -33,6 +33,7 @@ final class PeerJars {
                 List.of(
                         "AccessClient.java",
                         "OffsetClient.java",
+                        "OutageClient.java",
                         "PeerClient.java",
                         "PendingMessagesClient.java",
                         "SplitGroupClient.java",
