@@ -23,6 +23,10 @@ public final class OutageClient {
 
     public static void main(String[] args) throws Exception {
         WarmMqadmin.warmUp(); // the first route query has a short timeout
+        Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> {
+            e.printStackTrace();
+            Runtime.getRuntime().halt(1);
+        });
         int count = Integer.parseInt(args[4]);
         if (args[0].equals("send")) {
             send(args[1], args[2], args[3], count);
