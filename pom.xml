@@ -4,7 +4,7 @@
 
   <groupId>io.namesrv</groupId>
   <artifactId>namesrv</artifactId>
-  <version>1.6.2</version>
+  <version>1.6.3</version>
   <packaging>pom</packaging>
 
   <name>namesrv</name>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.namesrv</groupId>
     <artifactId>namesrv</artifactId>
-    <version>1.6.2</version>
+    <version>1.6.3</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
