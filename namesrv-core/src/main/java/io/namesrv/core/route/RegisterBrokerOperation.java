@@ -312,11 +312,7 @@ final class RegisterBrokerOperation {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
-        // A registration with a new data version can contain only the changed topics. The periodic one has all.
-        awaitsWholeTable = !sameVersion
-                && broker.isMaster()
-                && members.stream().anyMatch(BrokerLiveInfo::enableActingMaster)
-                && tables.registrationCache.isIncomplete(broker);
+        boolean wasIncomplete = tables.registrationCache.isIncomplete(broker);
         boolean alreadyWritten = tables.registrationCache.recordPart(registration, sameVersion);
         long unconfirmed = tables.topicQueueTable.restored();
         conflicts.addAll(topics.write(transaction, alreadyWritten ? Existing.UPDATE_MAPPINGS : existing));
@@ -331,6 +327,10 @@ final class RegisterBrokerOperation {
             List<TopicEntry> missing = topics.missingTopics();
             UnregisteredTopics.keepReadOnly(tables, transaction, registration, missing);
             awaitsWholeTable = !missing.isEmpty();
+        } else if (wasIncomplete
+                && broker.isMaster()
+                && members.stream().anyMatch(BrokerLiveInfo::enableActingMaster)) {
+            awaitsWholeTable = UnregisteredTopics.hasOnlyChangedTopics(tables, registration);
         }
         if (topics.skipped().isPresent() || awaitsWholeTable) {
             tables.registrationCache.markIncomplete(broker);

@@ -45,6 +45,20 @@ final class UnregisteredTopics {
         }
     }
 
+    /**
+     * Returns whether a registration is only a list of changed topics. A whole table has system topics, and a broker that
+     * splits its table sends all parts anyway. The data version cannot decide this, because a list can repeat it.
+     */
+    static boolean hasOnlyChangedTopics(RouteTables tables, Registration registration) {
+        String group = registration.broker().brokerName();
+        return tables.topicQueueTable.topicCount(group) > registration.table().size()
+                && registration.table().topics().stream().noneMatch(topic -> isSystemTopic(topic.topicName(), group));
+    }
+
+    private static boolean isSystemTopic(String topic, String group) {
+        return TopicKind.of(topic, group::equals) == TopicKind.SYSTEM;
+    }
+
     /** If the template can still follow in another registration, the template that the group already has decides. */
     private static boolean createsTopics(RouteTables tables, Registration registration, List<TopicEntry> missing) {
         String group = registration.broker().brokerName();
@@ -58,7 +72,7 @@ final class UnregisteredTopics {
                 || missing.stream()
                         .map(TopicEntry::topic)
                         .filter(topic -> !topic.equals(AUTO_CREATE_TOPIC))
-                        .anyMatch(topic -> TopicKind.of(topic, group::equals) == TopicKind.SYSTEM);
+                        .anyMatch(topic -> isSystemTopic(topic, group));
     }
 
     private static boolean isOtherWriter(RouteTables tables, TopicQueueEntry queue, String group) {

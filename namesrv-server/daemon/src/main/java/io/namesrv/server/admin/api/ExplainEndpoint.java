@@ -184,7 +184,7 @@ public final class ExplainEndpoint {
             if (!view.isNone()) {
                 explainAddresses(steps, members, view);
             }
-            published.ifPresent(data -> steps.add(explainPermission(topic.topic(), queue.declared(), data, members)));
+            published.ifPresent(data -> steps.add(explainPermission(topic.topic(), queue, data)));
             if (sources.silence().stoppedGroups().contains(queue.brokerName())) {
                 steps.add(new Step("write stop", false, queue.brokerName(), WRITE_STOP));
             }
@@ -255,11 +255,10 @@ public final class ExplainEndpoint {
     }
 
     /** The verdict names the cause of a difference. */
-    private Step explainPermission(
-            String topic, QueueData declared, QueueData published, List<BrokerLiveInfo> members) {
-        boolean isCopy = members.stream().anyMatch(member -> member.broker().isMaster() && !member.hasRegisteredHere());
+    private Step explainPermission(String topic, TopicQueueEntry queue, QueueData published) {
+        QueueData declared = queue.declared();
         if (sources.anomalies().isLowered(topic, declared)
-                || (isCopy && sources.anomalies().mayBeLowered(declared))) {
+                || sources.anomalies().isUnconfirmed(queue)) {
             String text = "permission " + published.perm() + ", not confirmed by the master";
             return new Step("permission", false, published.brokerName(), text);
         }

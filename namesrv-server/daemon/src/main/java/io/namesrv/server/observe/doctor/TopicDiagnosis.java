@@ -199,6 +199,8 @@ final class TopicDiagnosis {
                 && (ClusterBalance.isActive(entry.declared())
                         || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)) {
             state = states.of(group) == GroupState.UNRESPONSIVE ? GroupState.UNRESPONSIVE : GroupState.DRAINED;
+        } else if (sources.anomalies().isUnconfirmed(entry)) {
+            return new Obstacle(cluster, entry.declared(), state, Phrase.of("{} has it read-only", group), Instant.MAX);
         } else if ((entry.declared().perm() & PermName.WRITE) != 0
                 && entry.declared().writeQueueNums() <= 0) {
             Phrase clause = Phrase.of("{} has 0 write queues", group);

@@ -384,6 +384,10 @@ final class TopicVerdicts {
                     ? Phrase.of("Producers can send to {}, and consumers can read it.", topic)
                     : Phrase.of("Consumers cannot read {}: its brokers declare it write-only.", topic);
         }
+        if (readable && queues.stream().anyMatch(inspection.sources().anomalies()::isUnconfirmed)) {
+            return Phrase.of(
+                    "Producers cannot send to {}: it is read-only, which its master has not confirmed.", topic);
+        }
         return readable
                 ? Phrase.of("Producers cannot send to {}: its brokers declare it read-only.", topic)
                 : Phrase.of("Clients cannot use {}: its brokers declare it neither readable nor writable.", topic);

@@ -12,6 +12,7 @@ import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.SkippedTopics;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RequestCode;
@@ -157,6 +158,9 @@ public final class RegistrationAnomalies {
                 routes.topicCount(group) <= registration.table().topics().size();
         StaleTopics topics;
         synchronized (this) {
+            if (registered.first()) {
+                skipped.remove(group); // a new master can be incomplete without a limit
+            }
             if (complete) {
                 stale.remove(group);
                 return;
@@ -202,6 +206,14 @@ public final class RegistrationAnomalies {
             topics = stale.get(queues.brokerName());
         }
         return topics != null && topics.isOmitted(topic) && mayBeLowered(queues);
+    }
+
+    /** Returns whether a read-only permission comes from the snapshot or a peer, which may have lowered it. */
+    public boolean isUnconfirmed(TopicQueueEntry entry) {
+        return mayBeLowered(entry.declared())
+                && (entry.restored()
+                        || routes.membersOfGroup(entry.brokerName()).stream()
+                                .anyMatch(live -> live.broker().isMaster() && live.isProvisional()));
     }
 
     private static Optional<DataVersion> versionOfRestoredMaster(Registered registered, String group) {

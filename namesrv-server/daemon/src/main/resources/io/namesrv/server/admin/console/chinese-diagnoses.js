@@ -220,6 +220,9 @@ export const CHINESE_DIAGNOSES = {
     '{0}该主题可能位于 Master 未注册的 Broker 组上：{1}。',
   '{} No broker is registered at this name server.': '{0}本节点上没有已注册的 Broker。',
   '{} deleted it': '{0} 删除了该主题',
+  '{} has it read-only': '该主题在 {0} 上是只读的',
+  'Producers cannot send to {}: it is read-only, which its master has not confirmed.':
+    '生产者无法向 {0} 发送消息：该主题是只读的，但这一点未经 Master 确认。',
   '{} stopped registering it': '{0} 不再注册该主题',
   '{} {}': '{0}（{1}）',
   '{} is only on {}, although cluster {} has more broker groups.': '{0} 只在 {1} 上，而集群 {2} 还有其他 Broker 组。',

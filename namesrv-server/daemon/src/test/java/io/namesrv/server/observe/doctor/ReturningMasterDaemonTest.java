@@ -156,8 +156,10 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
     void master_is_asked_for_its_whole_table_after_registrations_of_only_new_topics() throws Exception {
         daemon.register(slave.topics(OWN, ORDERS, BILLS));
         List<Topic> added = Stream.of("n1", "n2", "n3", "n4").map(Topic::new).toList();
-        TestBroker latest = master.counter(3).topics(added.get(2), added.get(3));
-        daemon.register(master.counter(2).topics(added.get(0), added.get(1)), latest);
+        // Concurrent changes of a broker's topics can carry the same data version.
+        TestBroker latest = master.counter(3).topics(added.toArray(Topic[]::new));
+        daemon.register(master.counter(2).topics(added.get(0), added.get(1)));
+        daemon.register(master.counter(3).topics(added.get(2), added.get(3)), latest);
         assertThat(mustRegister(latest)).isTrue();
 
         daemon.register(latest.topics(
@@ -185,12 +187,54 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         daemon.restart();
         assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4));
         assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED);
+        assertThat(verdict("orders"))
+                .startsWith("Producers cannot send to orders: it is read-only, which its master has not confirmed.");
 
         daemon.register(master.topics(OWN, BILLS));
         clock.advance(3_001);
         daemon.internals().scanNow();
         assertThat(daemon.controller().route("orders")).isEmpty();
         assertThat(verdict("orders")).endsWith(REPAIR);
+    }
+
+    @Test
+    void restored_permission_is_not_confirmed_by_parts_that_lack_the_topic() throws Exception {
+        daemon.with("routeSnapshotEnable", true).restart();
+        daemon.register(otherGroup(ORDERS));
+        returnWithoutOrders();
+        daemon.restart();
+
+        daemon.register(master.counter(2).topics(OWN, BILLS), master.counter(3).topics(SELF_TEST, TEMPLATE));
+        drain("b2");
+
+        assertThat(permissionSteps("orders")).startsWith(NOT_CONFIRMED);
+        assertThat(verdict("orders"))
+                .startsWith("Producers cannot send to orders: b1 has it read-only and b2 is drained.");
+    }
+
+    @Test
+    void limit_that_was_exceeded_earlier_is_not_reported_again_when_the_master_returns() throws Exception {
+        daemon.with("topicsPerBrokerMax", 3).restart();
+        daemon.register(master.topics(OWN, ORDERS, BILLS, new Topic("excess")));
+        assertThat(problems()).anyMatch(line -> line.startsWith("topics_skipped"));
+        daemon.register(master.counter(2).topics(OWN, ORDERS, BILLS), slave.topics(OWN, ORDERS, BILLS));
+        assertThat(problems()).noneMatch(line -> line.startsWith("topics_skipped"));
+        daemon.request(master.unregister());
+
+        daemon.register(master.counter(3).topics(OWN, BILLS));
+
+        assertThat(problems()).noneMatch(line -> line.startsWith("topics_skipped"));
+    }
+
+    @Test
+    void problem_of_a_limit_ends_although_each_part_has_a_new_version() throws Exception {
+        daemon.with("topicsPerBrokerMax", 4).restart();
+        daemon.register(master.topics(OWN, ORDERS), master.counter(2).topics(SELF_TEST, BILLS, new Topic("excess")));
+        assertThat(problems()).anyMatch(line -> line.startsWith("topics_skipped"));
+
+        daemon.register(master.counter(3).topics(OWN, ORDERS), master.counter(4).topics(SELF_TEST, BILLS));
+
+        assertThat(problems()).noneMatch(line -> line.startsWith("topics_skipped"));
     }
 
     @Test
