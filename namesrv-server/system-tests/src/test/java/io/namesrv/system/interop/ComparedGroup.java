@@ -51,7 +51,7 @@ final class ComparedGroup implements Closeable {
         this.connector = connector;
         // The permission of a topic that such a master lacks can differ ("Registration and removal").
         this.mayLackTopics =
-                !(createsTopics && template.fields().get("enableActingMaster").equals("true"));
+                !(createsTopics && Boolean.parseBoolean(template.fields().get("enableActingMaster")));
         if (createsTopics) {
             putTopic(new Topic("TBW102").perm(7));
         }
