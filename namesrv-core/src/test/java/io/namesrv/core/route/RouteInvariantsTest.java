@@ -18,7 +18,7 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.internal.RequestOrigin;
+import io.namesrv.core.route.internal.RequestOrigin;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.internal.RequestOrigin;
+import io.namesrv.core.route.internal.RequestOrigin;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.ArrayList;
 import java.util.List;

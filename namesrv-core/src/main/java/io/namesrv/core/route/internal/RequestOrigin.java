@@ -1,4 +1,4 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.route.internal;
 
 import io.namesrv.core.data.ConnectionId;
 
