@@ -6,7 +6,6 @@ import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.namesrv.core.testing.Heap;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Frame;
 import io.namesrv.server.support.Json;
@@ -64,6 +63,12 @@ final class ManyRouteWaitsDaemonTest {
                 .count();
     }
 
+    private static long usedHeap() {
+        System.gc();
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+
     /**
      * Adds watchers until there are {@code number} of them. Waits after each batch, because the server rejects queries
      * when its queue is full.
@@ -87,12 +92,12 @@ final class ManyRouteWaitsDaemonTest {
             List<DaemonConnection> peers = List.of(first, second);
             addWatchers(peers, padded, 2 * BATCH);
             long threadsBefore = threads();
-            long heapBefore = Heap.usedBytes();
+            long heapBefore = usedHeap();
 
             addWatchers(peers, padded, WATCHERS);
 
             assertThat(threads()).isLessThanOrEqualTo(threadsBefore);
-            assertThat(Heap.usedBytes() - heapBefore).isLessThan(30L << 20); // the requests contained 100 MB of fields
+            assertThat(usedHeap() - heapBefore).isLessThan(30L << 20); // the requests contained 100 MB of fields
             assertThat(first.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "t2"))
                             .code())
                     .isZero();
