@@ -294,11 +294,26 @@ public record ServerInternals(NamesrvController controller) {
                 .getAsLong();
     }
 
-    /** Returns the metrics with the selected names in the text format. This is much faster than a whole scrape. */
+    /** Returns the current metrics with the selected names in the text format. This is much faster than a whole scrape. */
     public String scrape(Predicate<String> names) throws IOException {
+        expireTableStats();
         PrometheusRegistry registry = field(controller.context.metrics(), "registry", PrometheusRegistry.class);
         ByteArrayOutputStream page = new ByteArrayOutputStream();
         PrometheusTextFormatWriter.create().write(page, registry.scrape(names));
         return page.toString(StandardCharsets.UTF_8);
+    }
+
+    /** The cached statistics age in real time, and a simulation can pass many minutes before they expire. */
+    private void expireTableStats() {
+        Object stats = field(field(controller.admin, "status", Object.class), "routeTableStats", Object.class);
+        try {
+            Field readAt = stats.getClass().getDeclaredField("readAt");
+            readAt.setAccessible(true);
+            synchronized (stats) {
+                readAt.setLong(stats, System.nanoTime() - Duration.ofHours(1).toNanos());
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("cannot expire the statistics", e);
+        }
     }
 }
