@@ -3,8 +3,8 @@ package io.namesrv.core.route;
 import java.util.OptionalLong;
 
 /**
- * The wait for a master to register its whole table once more, after it has omitted topics. The round is complete when
- * a built-in topic occurs for the second time, because all parts of a table lie between both occurrences.
+ * The wait for a master to register its whole table once more, after it has omitted topics. A {@link Pass} ends when a
+ * built-in topic occurs for the second time, because all parts of a table lie between both occurrences.
  *
  * @param builtInTopics the bits of {@link RegistrationScope#builtInTopics} that have occurred in this pass
  * @param deadline the time at which the omissions count as confirmed without a further registration; empty unless the
@@ -13,8 +13,9 @@ import java.util.OptionalLong;
 record TableRound(Protection protection, Pass pass, int builtInTopics, OptionalLong deadline) {
 
     /**
-     * A gap in the data versions can be a rejected part, so the table must then recur a second time. Further gaps do not
-     * extend the round, because each deletion causes one too.
+     * A round normally has one pass. A gap in the data versions can be a rejected part, so a second pass then follows.
+     * Deletions of topics can cause a gap in every pass, so there is no third one, and a part that is rejected in both
+     * passes counts as omitted.
      */
     enum Pass {
         FIRST,
@@ -51,15 +52,11 @@ record TableRound(Protection protection, Pass pass, int builtInTopics, OptionalL
         return (builtInTopics & scope.builtInTopics()) != 0;
     }
 
-    /**
-     * Returns this round after a registration that has not completed it.
-     *
-     * @param omitsNewTopics whether the table must recur from this registration on
-     */
-    TableRound continuedBy(RegistrationScope scope, boolean omitsNewTopics) {
-        boolean recurs = recursIn(scope);
-        int earlier = recurs || omitsNewTopics ? 0 : builtInTopics;
-        return new TableRound(protection, recurs ? Pass.SECOND : pass, earlier | scope.builtInTopics(), deadline);
+    /** Returns this round after a registration that has not completed it. */
+    TableRound continuedBy(RegistrationScope scope) {
+        return recursIn(scope)
+                ? new TableRound(protection, Pass.SECOND, scope.builtInTopics(), deadline)
+                : new TableRound(protection, pass, builtInTopics | scope.builtInTopics(), deadline);
     }
 
     TableRound withDeadline(OptionalLong newDeadline) {

@@ -100,7 +100,7 @@ final class UnregisteredTopics {
             tables.restoredQueueDeadlines.replace(group, now + RETURN_MILLIS);
         }
         tables.tableRounds.put(
-                group, TableRound.start(protection).continuedBy(scope, true).withDeadline(deadline));
+                group, TableRound.start(protection).continuedBy(scope).withDeadline(deadline));
     }
 
     /** A part does not show whether the master still lacks a topic. */
@@ -130,8 +130,7 @@ final class UnregisteredTopics {
                 && suspect(topics.missingTopics());
         if (round != null || omitsNewTopics) {
             TableRound open = round == null ? TableRound.start(Protection.NONE) : round;
-            tables.tableRounds.put(
-                    group, open.continuedBy(scope, omitsNewTopics).withDeadline(nextDeadline(open, scope, sender)));
+            tables.tableRounds.put(group, open.continuedBy(scope).withDeadline(nextDeadline(open, scope, sender)));
         }
     }
 

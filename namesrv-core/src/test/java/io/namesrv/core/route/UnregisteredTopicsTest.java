@@ -359,6 +359,18 @@ final class UnregisteredTopicsTest {
     }
 
     @Test
+    void gap_before_the_first_part_does_not_delay_the_protection() {
+        restartWith(OWN, ORDERS, BILLS, SELF_TEST);
+        tables.register(actingMaster().version(counter(10)).topics(topic("new1"), topic("new2")));
+        tables.register(actingMaster().version(counter(12)).topics(OWN, BILLS));
+        tables.register(actingMaster().version(counter(13)).topics(SELF_TEST, topic("new1")));
+
+        tables.register(actingMaster().version(counter(14)).topics(OWN, BILLS));
+
+        assertThat(tables.perm("orders")).contains(4);
+    }
+
+    @Test
     void whole_table_after_a_list_makes_an_awaited_topic_suspected() {
         tables.register(actingMaster().version(counter(10)).topics(topic("new1"), topic("new2")));
         assertThat(entry("orders").omission()).isEqualTo(Omission.AWAITED);
