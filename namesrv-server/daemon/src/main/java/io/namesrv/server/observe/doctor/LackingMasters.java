@@ -176,7 +176,7 @@ final class LackingMasters {
         List<String> commands = new ArrayList<>();
         all.first().forEach((topic, entry) -> commands.addAll(diagnosis.create(topic, entry.declared(), group)));
         boolean inDoubt = lacks.stream().anyMatch(lack -> lack.entry().permInDoubt());
-        Advice advice = inDoubt ? Advice.RESTORE_COPIED_TOPICS : Advice.RESTORE_TOPICS;
+        Advice advice = inDoubt ? Advice.RESTORE_READ_ONLY_TOPICS : Advice.RESTORE_TOPICS;
         Finding finding = Finding.ofSample(group, cause, all.names());
         return commands.isEmpty()
                 ? finding.advising(Advice.RESTORE_TOPICS_BY_HAND, List.of())

@@ -128,7 +128,7 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
 
         assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4));
         assertThat(verdict("orders"))
-                .contains(CAUSE, Advice.RESTORE_COPIED_TOPICS.text())
+                .contains(CAUSE, Advice.RESTORE_READ_ONLY_TOPICS.text())
                 .last()
                 .asString()
                 .endsWith("-t orders -r 4 -w 4 -p 4 -b 10.1.0.2:10911");
@@ -241,7 +241,7 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         daemon.register(slave.topics(OWN.perm(4), ORDERS.perm(4), BILLS.perm(4)), master.topics(OWN, BILLS));
         scanAfter(3_001);
 
-        assertThat(verdict("orders")).contains(Advice.RESTORE_COPIED_TOPICS.text());
+        assertThat(verdict("orders")).contains(Advice.RESTORE_READ_ONLY_TOPICS.text());
     }
 
     @Test

@@ -36,7 +36,7 @@ public enum Advice {
                     + "their broker, and the queue of a message key changes. Add attributes such as message.type with -a."
                     + Advice.NEW_QUEUES_WARNING),
     RESTORE_TOPICS(Advice.RESTORE_OR_CREATE + Advice.NEW_QUEUES_WARNING),
-    RESTORE_COPIED_TOPICS(Advice.RESTORE_OR_CREATE
+    RESTORE_READ_ONLY_TOPICS(Advice.RESTORE_OR_CREATE
             + " This name server has seen some topics only as read-only, and does not know their declared permission, so check -p."
             + Advice.NEW_QUEUES_WARNING),
     RESTORE_TOPICS_BY_HAND(Advice.LOST_STORE
