@@ -70,6 +70,7 @@ final class AddressViewsFieldTest {
               }
               chain firewall {
                 type filter hook output priority 0; policy drop
+                ip daddr 127.0.0.1 accept
                 ct status dnat accept
               }
             }

@@ -18,7 +18,9 @@ public final class ApachePeers {
     /** The main class with which tests run mqadmin. */
     public static final String MQADMIN = "WarmMqadmin";
 
-    private static final Pattern BROKER_SUCCESS = Pattern.compile("The broker\\[.*boot success");
+    /** A broker reads its file as Latin-1, so its name can contain U+0085, which a dot does not match by default. */
+    private static final Pattern BROKER_SUCCESS = Pattern.compile("The broker\\[.*boot success", Pattern.UNIX_LINES);
+
     private static final Duration START_LIMIT = Duration.ofSeconds(90);
     private static final Duration TOOL_LIMIT = Duration.ofSeconds(60);
     private static final Duration CLIENT_LIMIT = Duration.ofSeconds(90);
