@@ -172,7 +172,8 @@ public final class NamesrvController implements AutoCloseable {
      */
     void keepEvents() {
         int port = config.get(ConfigKeys.LISTEN_PORT);
-        EventFile file = new EventFile(config.get(ConfigKeys.BIND_ADDRESS) + ":" + port, context.wallClock());
+        EventFile file = new EventFile(
+                config.get(ConfigKeys.BIND_ADDRESS) + ":" + port, context.wallClock(), MonotonicClock.system());
         if (port != 0) { // otherwise, the lines of this server and of others look the same
             List<Event> earlier = file.readTail(LogDirectory.filesOf(EventFile.LOGGER));
             context.eventLog().restore(earlier);

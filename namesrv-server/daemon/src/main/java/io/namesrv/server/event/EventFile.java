@@ -1,5 +1,6 @@
 package io.namesrv.server.event;
 
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.json.RecordJson.Inline;
 import java.io.IOException;
@@ -32,6 +33,9 @@ public final class EventFile {
     private static final int TAIL_BYTES = 4 << 20;
     private static final Duration READ_TIME_MAX = Duration.ofSeconds(2);
 
+    /** The time limit spares this many events, because a busy machine can need seconds to load the parser. */
+    private static final int EVENTS_MIN = 1000;
+
     /** An archive must be decompressed completely, which would delay every start for months after a rotation. */
     private static final Duration ARCHIVE_AGE_MAX = Duration.ofDays(1);
 
@@ -45,15 +49,17 @@ public final class EventFile {
 
     private final String server;
     private final Clock clock;
+    private final MonotonicClock monotonicClock;
 
     /**
      * Creates the format for one server.
      *
      * @param server the configured address of this server
      */
-    public EventFile(String server, Clock clock) {
+    public EventFile(String server, Clock clock, MonotonicClock monotonicClock) {
         this.server = server;
         this.clock = clock;
+        this.monotonicClock = monotonicClock;
     }
 
     String format(Event event) {
@@ -67,7 +73,7 @@ public final class EventFile {
      * @param files the current file, and then its latest archive
      */
     public List<Event> readTail(List<Path> files) {
-        long deadline = System.nanoTime() + READ_TIME_MAX.toNanos();
+        long deadline = monotonicClock.millis() + READ_TIME_MAX.toMillis();
         Deque<Event> events = new ArrayDeque<>();
         int remaining = TAIL_BYTES;
         for (Path file : files) {
@@ -115,7 +121,9 @@ public final class EventFile {
     /** Starts with the last line, so that the latest events are complete when the time is over. */
     private void prepend(List<String> lines, Deque<Event> events, long deadline) throws IOException {
         for (int i = lines.size() - 1; i >= 0; i--) {
-            checkDeadline(deadline);
+            if (events.size() >= EVENTS_MIN) {
+                checkDeadline(deadline);
+            }
             long following = events.isEmpty() ? SEQ_MAX : events.getFirst().seq();
             parse(lines.get(i))
                     .filter(event -> event.seq() > 0 && event.seq() < following)
@@ -123,8 +131,8 @@ public final class EventFile {
         }
     }
 
-    private static void checkDeadline(long deadline) throws IOException {
-        if (System.nanoTime() - deadline > 0) {
+    private void checkDeadline(long deadline) throws IOException {
+        if (monotonicClock.millis() - deadline > 0) {
             throw new IOException("not read within " + READ_TIME_MAX.toSeconds() + " s");
         }
     }

@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.testing.ResourceAssertions;
 import java.time.Clock;
 
 /** Reads random bytes as a line of the event file. The line is skipped, or its event survives writing and reading. */
 class EventFileFuzzTest {
-    private final EventFile file = new EventFile("127.0.0.1:9876", Clock.systemUTC());
+    private final EventFile file = new EventFile("127.0.0.1:9876", Clock.systemUTC(), MonotonicClock.system());
 
     @FuzzTest
     void lines(byte[] bytes) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.FakeMonotonicClock;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -11,12 +12,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class EventFileTest {
-    private final EventFile format = new EventFile("0.0.0.0:9876", Clock.systemUTC());
+    private final EventFile format = new EventFile("0.0.0.0:9876", Clock.systemUTC(), new FakeMonotonicClock());
 
     @TempDir
     Path directory;
@@ -62,6 +66,18 @@ class EventFileTest {
         }
 
         assertThat(format.readTail(List.of(file(line(3)), archive))).containsExactly(event(2), event(3));
+    }
+
+    @Test
+    void busy_machine_reads_the_latest_thousand_events() throws IOException {
+        AtomicLong millis = new AtomicLong();
+        EventFile slow = new EventFile("0.0.0.0:9876", Clock.systemUTC(), () -> millis.addAndGet(3_000));
+        Path file = file(LongStream.rangeClosed(1, 1200).mapToObj(this::line).collect(Collectors.joining()));
+
+        assertThat(slow.readTail(List.of(file)))
+                .containsExactlyElementsOf(LongStream.rangeClosed(201, 1200)
+                        .mapToObj(EventFileTest::event)
+                        .toList());
     }
 
     @Test

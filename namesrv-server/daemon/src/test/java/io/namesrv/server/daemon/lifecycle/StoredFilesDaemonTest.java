@@ -4,10 +4,10 @@ import static io.namesrv.remoting.protocol.RequestCode.GET_BROKER_CLUSTER_INFO;
 import static io.namesrv.remoting.protocol.RequestCode.GET_NAMESRV_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -179,10 +179,9 @@ final class StoredFilesDaemonTest {
     void every_event_is_read_with_all_its_fields() throws IOException {
         Path log = STORED.resolve("namesrv_events.log");
         List<String> lines = Files.readAllLines(log);
-        EventFile file = new EventFile("127.0.0.1:9876", clock);
+        EventFile file = new EventFile("127.0.0.1:9876", clock, MonotonicClock.system());
 
-        // A read has a time limit, which a busy machine can exceed.
-        List<Event> events = await().until(() -> file.readTail(List.of(log)), tail -> tail.size() == lines.size());
+        List<Event> events = file.readTail(List.of(log));
 
         assertThat(events).isNotEmpty().zipSatisfy(lines, (event, line) -> {
             Map<String, Object> stored = JSON.parseObject(line);
