@@ -140,7 +140,7 @@ class OverviewBrowserTest {
         browser.click(".finding a");
         browser.awaitHeading("b1");
         browser.open("#/topic/t0");
-        browser.awaitText("Producers cannot send to t0: its only group b1 is drained.", "last registered: read/write");
+        browser.awaitText("Producers cannot send to t0: its only group b1 is drained.", "last declared: read/write");
         assertThat(browser.text("#state .error")).isEqualTo("1 error");
     }
 

@@ -202,7 +202,7 @@ export const CHINESE = {
   'Next': '下一页',
   'Queues': '队列',
   'Addresses': '地址',
-  'last registered: {}': '最近一次注册：{0}',
+  'last declared: {}': '最近声明的权限：{0}',
   'ID {}': 'ID {0}',
   'address of id {}': ' ID {0} 的地址',
   'Client response': '客户端收到的响应',

@@ -32,7 +32,7 @@ const address = ([id, text]) =>
 
 const queuePermission = ({perm, declaredPerm}) => [
   permission(perm),
-  (declaredPerm ?? perm) !== perm && [' ', badge('warn', t`last registered: ${permission(declaredPerm)}`)],
+  (declaredPerm ?? perm) !== perm && [' ', badge('warn', t`last declared: ${permission(declaredPerm)}`)],
 ];
 
 function queueTable(route, queues) {
