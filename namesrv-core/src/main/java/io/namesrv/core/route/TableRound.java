@@ -4,7 +4,8 @@ import java.util.OptionalLong;
 
 /**
  * The wait for a master to register its whole table once more, after it has omitted topics. A {@link Pass} ends when a
- * built-in topic occurs for the second time, because all parts of a table lie between both occurrences.
+ * built-in topic occurs for the second time, because all parts of a table lie between both occurrences. The round
+ * is complete when its last pass ends.
  *
  * @param builtInTopics the bits of {@link RegistrationScope#builtInTopics} that have occurred in this pass
  * @param deadline the time at which the omissions count as confirmed without a further registration; empty unless the

@@ -33,7 +33,7 @@ public final class EventFile {
     private static final int TAIL_BYTES = 4 << 20;
     private static final Duration READ_TIME_MAX = Duration.ofSeconds(2);
 
-    /** The time limit spares this many events, because a busy machine can need seconds to load the parser. */
+    /** Parsing ignores the time limit up to this many events, because a busy machine needs seconds to load the parser. */
     private static final int EVENTS_MIN = 1000;
 
     /** An archive must be decompressed completely, which would delay every start for months after a rotation. */
