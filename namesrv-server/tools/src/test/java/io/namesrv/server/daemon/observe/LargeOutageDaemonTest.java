@@ -158,7 +158,8 @@ class LargeOutageDaemonTest {
                 .doesNotStartWith("ok");
         assertThat(new Http(port).get("/metrics").body())
                 .contains("headline=\"A master " + headline)
-                .doesNotContain(TestBroker.ADDR, "\"b1", " b1");
+                .doesNotContain(TestBroker.ADDR)
+                .doesNotContainPattern("\\bb1\\b");
     }
 
     @Test
