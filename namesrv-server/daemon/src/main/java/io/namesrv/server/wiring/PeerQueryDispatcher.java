@@ -3,6 +3,7 @@ package io.namesrv.server.wiring;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestProcessor;
+import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -10,13 +11,18 @@ import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.usage.UsageProcessor;
 import io.namesrv.server.peer.compare.DigestQuery;
 import io.namesrv.server.peer.directory.PeerDirectory;
+import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.DrainExtent;
 import io.namesrv.server.peer.repair.PeerQueryProcessor;
+import io.namesrv.server.process.LocalAddresses;
 import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.StartupGate;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Passes each {@link PeerQuery} to the class that responds to it. */
@@ -28,6 +34,7 @@ final class PeerQueryDispatcher {
     private final UsageProcessor usage;
     private final NamesrvAccessControl access;
     private final PeerDirectory peers;
+    private final LocalAddresses localAddresses;
 
     PeerQueryDispatcher(
             ServerContext context,
@@ -39,6 +46,7 @@ final class PeerQueryDispatcher {
         this.routes = state.routes();
         this.access = access;
         this.peers = routeModule.repair().peers();
+        this.localAddresses = new LocalAddresses(context.clocks().steady());
         this.groupStates = groupStates;
         this.tables = new PeerQueryProcessor(
                 routes,
@@ -89,8 +97,21 @@ final class PeerQueryDispatcher {
         return usage.respond(request.fields());
     }
 
-    /** The servers in {@code nsaddrList} do not count, because any caller can change that setting by default. */
+    /**
+     * Returns whether a configured peer can connect from an address. A peer on this machine can use any address of the
+     * machine. The servers in {@code nsaddrList} do not count, because any caller can change that setting by default.
+     */
     private boolean isPeer(InetAddress address) {
-        return peers.views(name -> true).stream().anyMatch(peer -> peer.ip().equals(address.getHostAddress()));
+        List<String> peerIps =
+                peers.views(name -> true).stream().map(PeerView::ip).toList();
+        if (peerIps.contains(address.getHostAddress())) {
+            return true;
+        }
+        Set<InetAddress> local = localAddresses.recent();
+        return local.contains(address)
+                && !address.isLinkLocalAddress() // a machine on another link can have it too
+                && peerIps.stream()
+                        .map(ip -> NetUtil.createInetAddressFromIpAddressString(HostPort.canonicalHost(ip)))
+                        .anyMatch(ip -> ip != null && local.contains(ip));
     }
 }

@@ -17,13 +17,12 @@ import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
+import io.namesrv.server.process.LocalAddresses;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import io.namesrv.server.route.view.AddressViewsFile;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,7 +132,7 @@ final class AddressChecks {
             @Nullable InetAddress client, AddressView view, TopicRouteData route, RouteInfoManager routes) {
         boolean remote = client != null
                 && !client.isLoopbackAddress()
-                && !localAddresses().contains(client);
+                && !LocalAddresses.list().contains(client);
         List<Finding> findings = new ArrayList<>();
         for (BrokerData group : route.brokerDatas()) {
             group.brokerAddrs().forEach((id, address) -> {
@@ -167,19 +166,9 @@ final class AddressChecks {
         return findings;
     }
 
-    private static Set<InetAddress> localAddresses() {
-        try {
-            return NetworkInterface.networkInterfaces()
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .collect(Collectors.toSet());
-        } catch (SocketException e) {
-            return Set.of();
-        }
-    }
-
     /** Returns the source address of each connection from another machine, by connection ID. */
     private Map<Long, InetAddress> remoteSources() {
-        Set<InetAddress> local = localAddresses();
+        Set<InetAddress> local = LocalAddresses.list();
         Map<Long, InetAddress> sources = new HashMap<>();
         for (ConnectionStats connection : connections.connections()) {
             InetAddress source = connection.remoteAddress().getAddress();

@@ -1,7 +1,10 @@
 package io.namesrv.server.daemon.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.support.Reply;
@@ -9,8 +12,12 @@ import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -66,6 +73,24 @@ class ClientListAccessDaemonTest {
         assertThat(requestFrom(CALLER, Request.of(RequestCode.GET_NAMESRV_CONFIG))
                         .code())
                 .isZero();
+    }
+
+    @Test
+    void peer_on_this_machine_is_served_from_any_of_its_addresses() throws Exception {
+        Optional<String> ofInterface = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address)
+                .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
+                .map(InetAddress::getHostAddress)
+                .findFirst();
+        assumeTrue(ofInterface.isPresent(), "the machine has only loopback addresses");
+        assertThat(requestFrom(ofInterface.get(), CLIENTS).code()).isEqualTo(ResponseCode.NO_PERMISSION);
+
+        daemon.with("comparePeers", "127.0.0.1:" + FreePorts.forServer()).restart();
+
+        await().until(() -> requestFrom(ofInterface.get(), CLIENTS).code() == ResponseCode.SUCCESS);
+        assertServed(ofInterface.get(), CLIENTS);
+        assertDenied(CLIENTS);
     }
 
     @Test
