@@ -2,12 +2,12 @@ package io.namesrv.server.route.liveness;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.remoting.netty.HostPort;
+import io.namesrv.server.process.LocalAddresses;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
 import java.net.Proxy;
 import java.net.Socket;
 import java.time.Duration;
@@ -15,9 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the restored brokers of this machine that no longer run. Start scripts wait until a broker is listed, and would
@@ -29,12 +26,13 @@ import org.slf4j.LoggerFactory;
  * the machine.
  */
 public final class StoppedBrokerFinder {
-    private static final Logger log = LoggerFactory.getLogger(StoppedBrokerFinder.class);
-
     /** The start may be delayed by one second, which includes listing the interfaces and removing the brokers. */
     private static final Duration TOTAL_TIMEOUT = Duration.ofMillis(800);
 
-    /** A local port accepts or refuses a connection immediately, unless its backlog is full or a firewall drops packets. */
+    /**
+     * A local port accepts or refuses a connection immediately, unless its backlog is full or a firewall drops packets.
+     * Windows can repeat a refused attempt for longer than {@link #TOTAL_TIMEOUT}, so a higher value would not help there.
+     */
     private static final int CONNECT_TIMEOUT_MILLIS = 100;
 
     private StoppedBrokerFinder() {}
@@ -45,7 +43,7 @@ public final class StoppedBrokerFinder {
             return List.of();
         }
         long deadline = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
-        Set<InetAddress> localAddresses = localAddresses();
+        Set<InetAddress> localAddresses = LocalAddresses.list();
         List<BrokerLiveInfo> stopped = new ArrayList<>();
         for (BrokerLiveInfo broker : brokers) {
             long remainingMillis =
@@ -63,24 +61,19 @@ public final class StoppedBrokerFinder {
         return stopped;
     }
 
-    private static Set<InetAddress> localAddresses() {
-        try {
-            return NetworkInterface.networkInterfaces()
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .collect(Collectors.toSet());
-        } catch (IOException e) {
-            log.warn("cannot list network interfaces, stopped brokers stay restored reason={}", e.getMessage());
-            return Set.of();
-        }
-    }
-
-    /** Returns an empty result for a host name, and for an address of another machine. */
+    /**
+     * Returns an empty result for a host name, and for an address of another machine. A broker with only IPv6 appends the
+     * name of its interface, such as {@code %eth0}. The result has the interface's own address, which includes that scope.
+     */
     private static Optional<InetSocketAddress> parseLocal(String address, Set<InetAddress> localAddresses) {
-        return HostPort.parse(address)
-                .flatMap(parsed -> Optional.ofNullable(
-                                NetUtil.createInetAddressFromIpAddressString(parsed.getHostString()))
-                        .filter(localAddresses::contains)
-                        .map(host -> new InetSocketAddress(host, parsed.getPort())));
+        return HostPort.parse(address).flatMap(parsed -> {
+            InetAddress host =
+                    NetUtil.createInetAddressFromIpAddressString(HostPort.canonicalHost(parsed.getHostString()));
+            return localAddresses.stream()
+                    .filter(local -> local.equals(host))
+                    .findFirst()
+                    .map(local -> new InetSocketAddress(local, parsed.getPort()));
+        });
     }
 
     private static boolean refuses(InetSocketAddress address, int timeoutMillis) {

@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.event.EventDetails;
@@ -10,6 +11,7 @@ import io.namesrv.server.support.ProblemsFixture;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,19 @@ class StoppedBrokersDaemonTest extends ProblemsFixture {
 
         daemon.register(local);
         assertThat(problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[%s]", "%s"})
+    void stopped_broker_is_found_at_an_ipv6_address_with_the_name_of_its_interface(String form) throws Exception {
+        NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getByName("::1"));
+        assumeTrue(loopback != null, "the machine has no IPv6");
+        String host = form.formatted("0:0:0:0:0:0:0:1%" + loopback.getName());
+        daemon.register(at(host + ":" + closedPort, host + ":10912"));
+
+        daemon.restart();
+
+        assertThat(daemon.brokerGroups()).isEmpty();
     }
 
     @Test
