@@ -2,10 +2,10 @@ package io.namesrv.core.route;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteLayout;
 import io.namesrv.core.data.RouteOrder;
+import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.VersionedRoute;
@@ -50,10 +50,9 @@ final class TopicRouteQuery {
             if (data == null) {
                 continue;
             }
-            boolean masterAway = data.enableActingMaster() && !data.hasMaster();
-            boolean readOnly = masterAway || group.stickyDrain();
-            queueDatas.add(queue.declared().withPerm(readOnly ? PermName.withoutWrite(queue.perm()) : queue.perm()));
-            if (masterAway
+            SendTarget target = new SendTarget(data, group.stickyDrain());
+            queueDatas.add(queue.declared().withPerm(target.perm(queue)));
+            if (target.isMasterAway()
                     && supportActingMaster
                     && !layout.forReplication()
                     && data.minBrokerId() > MasterAddress.ID) {

@@ -1,9 +1,9 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.PauseAwareClock;
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.internal.Lease;
@@ -214,14 +214,11 @@ final class UnregisteredTopics {
     }
 
     private boolean hasOtherWriter(TopicEntry entry) {
-        return entry.queues().stream().anyMatch(queue -> !queue.brokerName().equals(group) && takesSends(queue));
+        return entry.queues().stream().anyMatch(queue -> !queue.brokerName().equals(group) && getsSends(queue));
     }
 
-    private boolean takesSends(TopicQueueEntry queue) {
+    private boolean getsSends(TopicQueueEntry queue) {
         BrokerGroupEntry other = Objects.requireNonNull(tables.brokerAddrTable.get(queue.brokerName()));
-        return (queue.perm() & PermName.WRITE) != 0
-                && queue.declared().writeQueueNums() > 0
-                && !other.stickyDrain()
-                && other.forClients().filter(BrokerData::hasMaster).isPresent();
+        return new SendTarget(other.forClients().orElse(null), other.stickyDrain()).getsSends(queue);
     }
 }

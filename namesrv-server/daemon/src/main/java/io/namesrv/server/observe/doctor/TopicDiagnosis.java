@@ -4,7 +4,6 @@ import static io.namesrv.core.data.TopicKind.AUTO_CREATE_TOPIC;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
@@ -104,7 +103,7 @@ final class TopicDiagnosis {
     boolean isWritable(String topic, TopicQueueEntry entry) {
         return withMaster.contains(entry.brokerName())
                 && !states.denies(entry.brokerName(), PermName.WRITE)
-                && (states.writeQueues(entry) > 0 || isOrdered(topic));
+                && (states.targetOf(entry).getsSends(entry) || isOrdered(topic));
     }
 
     boolean isOrdered(String topic) {
@@ -128,7 +127,7 @@ final class TopicDiagnosis {
      * probably deleted while this server was down, and expires by itself.
      */
     boolean isLacking(TopicQueueEntry entry) {
-        return entry.omission() == Omission.CONFIRMED && !entry.restored() && withMaster.contains(entry.brokerName());
+        return entry.omission().isConfirmed() && !entry.restored() && withMaster.contains(entry.brokerName());
     }
 
     private static boolean allowsReads(QueueData queues) {
@@ -200,7 +199,7 @@ final class TopicDiagnosis {
         } else if (states.denies(group, PermName.READ)) {
             Phrase clause = Phrase.of("{} is write-only (brokerPermission)", group);
             return new Obstacle(cluster, entry.declared(), GroupState.READ_ONLY, clause, Instant.MAX);
-        } else if (entry.withheld() && entry.omission() == Omission.CONFIRMED) {
+        } else if (entry.withheld() && entry.omission().isConfirmed()) {
             Phrase clause = Phrase.of("{} stopped registering it", group);
             return new Obstacle(cluster, entry.declared(), state, clause, Instant.MAX);
         } else if (states.isDrained(entry)
@@ -400,7 +399,7 @@ final class TopicDiagnosis {
         return queuesOf(AUTO_CREATE_TOPIC).stream()
                 .filter(entry -> isWritable(AUTO_CREATE_TOPIC, entry)
                         && (entry.declared().perm() & PermName.INHERIT) != 0)
-                .filter(entry -> entry.omission() != Omission.CONFIRMED)
+                .filter(entry -> !entry.omission().isConfirmed())
                 .map(TopicQueueEntry::brokerName)
                 .toList();
     }

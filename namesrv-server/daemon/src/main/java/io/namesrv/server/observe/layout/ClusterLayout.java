@@ -1,6 +1,5 @@
 package io.namesrv.server.observe.layout;
 
-import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
@@ -131,24 +130,25 @@ public final class ClusterLayout {
         Set<String> reliable =
                 groups.groups().keySet().stream().filter(groups::isReliable).collect(Collectors.toSet());
         for (Placement placement : placements) {
-            markIfIrreplaceable(
-                    placement.queues().stream()
-                            .filter(queue -> groups.writeQueues(queue) > 0)
-                            .toList(),
-                    reliable,
-                    groups);
-            if (!orderConfs.getOrDefault(placement.topics().get(0), "").isEmpty()) {
-                // Producers that use an order configuration ignore the permission.
-                markIfIrreplaceable(placement.queues(), reliable, groups);
+            List<TopicQueueEntry> queues = placement.queues();
+            List<TopicQueueEntry> replacements = queues.stream()
+                    .filter(queue -> reliable.contains(queue.brokerName()))
+                    .toList();
+            if (replacements.stream().noneMatch(queue -> groups.targetOf(queue).surelyTakesSends(queue))) {
+                queues.stream()
+                        .filter(queue -> groups.targetOf(queue).writeQueues(queue) > 0)
+                        .forEach(queue -> markLastWriter(queue, groups));
+            }
+            // Producers that use an order configuration ignore the permission.
+            if (!orderConfs.getOrDefault(placement.topics().get(0), "").isEmpty()
+                    && replacements.stream().allMatch(queue -> queue.omission().isPossible())) {
+                queues.forEach(queue -> markLastWriter(queue, groups));
             }
         }
     }
 
-    private static void markIfIrreplaceable(List<TopicQueueEntry> queues, Set<String> reliable, GroupStates groups) {
-        if (queues.stream()
-                .noneMatch(queue -> queue.omission() == Omission.NONE && reliable.contains(queue.brokerName()))) {
-            queues.forEach(queue -> Objects.requireNonNull(groups.queues().get(queue.brokerName())).lastWriter = true);
-        }
+    private static void markLastWriter(TopicQueueEntry queue, GroupStates groups) {
+        Objects.requireNonNull(groups.queues().get(queue.brokerName())).lastWriter = true;
     }
 
     public GroupStates states() {

@@ -1,6 +1,5 @@
 package io.namesrv.server.observe.layout;
 
-import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.TopicQueueEntry;
 
 /** A summary of all queues of a broker group. Changes only until it is passed to {@link GroupStates}. */
@@ -22,7 +21,7 @@ public final class GroupQueues {
     /** Adds the queues of one topic. */
     public void add(TopicQueueEntry queue) {
         topics++;
-        if (queue.omission() != Omission.CONFIRMED) { // such a topic has the permission of an earlier broker
+        if (!queue.omission().isConfirmed()) { // such a topic has the permission of an earlier broker
             declaredPerms |= queue.declared().perm();
         }
         drained |= queue.isDrained();

@@ -3,6 +3,7 @@ package io.namesrv.server.observe.layout;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import java.util.Collections;
@@ -159,10 +160,9 @@ public final class GroupStates {
                         .isEmpty();
     }
 
-    /** Returns the number of queues that producers are permitted to use, whether or not the group has failed. */
-    public int writeQueues(TopicQueueEntry entry) {
-        boolean permitted = (entry.perm() & PermName.WRITE) != 0 && !stickyDrains.contains(entry.brokerName());
-        return permitted ? Math.max(0, entry.declared().writeQueueNums()) : 0;
+    /** Returns the group of these queues as a target of sends. It does not consider outages. */
+    public SendTarget targetOf(TopicQueueEntry entry) {
+        return new SendTarget(groups.get(entry.brokerName()), stickyDrains.contains(entry.brokerName()));
     }
 
     /** Returns whether the write permission of these queues was removed by an operator. */
@@ -186,8 +186,8 @@ public final class GroupStates {
     }
 
     /**
-     * Returns whether a group is dedicated to message traces. Such a group has only the trace topic, and other groups
-     * lack this topic. If they have it too, the group is an ordinary one that is still empty.
+     * Returns whether a group is dedicated to message traces. Such a group has only the trace topic, and the groups in
+     * use lack this topic. If any of them has it too, the group is an ordinary one that is still empty.
      */
     public boolean isDedicatedToTraces(String group) {
         BrokerData data = groups.get(group);
@@ -199,11 +199,12 @@ public final class GroupStates {
                 .map(BrokerData::brokerName)
                 .filter(this::hasApplicationTopics)
                 .toList();
+        if (!inUse.isEmpty()) {
+            return inUse.stream().noneMatch(other -> queuesOf(other).hasTraceTopic);
+        }
         // The ordinary groups can also be empty, lost, or in another cluster.
-        Stream<String> others = inUse.isEmpty()
-                ? Stream.concat(groups.keySet().stream(), outagesByGroup.keySet().stream())
-                : inUse.stream();
-        return others.anyMatch(other -> !queuesOf(other).hasTraceTopic);
+        return Stream.concat(groups.keySet().stream(), outagesByGroup.keySet().stream())
+                .anyMatch(other -> !queuesOf(other).hasTraceTopic);
     }
 
     /** Returns whether a drain of the group would leave a topic without a reliable writable group. */

@@ -238,7 +238,7 @@ public final class ImpactAnalysis {
                 readableOnMaster |= readableQueues(queue) > 0;
                 // Producers use exactly the queues of an order configuration, and ignore the permission.
                 writable += ordered.isEmpty()
-                        ? layout.states().writeQueues(queue)
+                        ? layout.states().targetOf(queue).writeQueues(queue)
                         : ordered.getOrDefault(queue.brokerName(), 0);
             }
         }

@@ -100,6 +100,6 @@ record ClientRoute(
         TopicRouteData visible = view.apply(
                 zoneName.map(zone -> ZoneFilter.filter(route, zone)).orElse(route), stored.actingMasterIds());
         // The write stop comes last, so that it never affects the only writable group that this client sees.
-        return WriteStops.apply(visible, writeStops);
+        return WriteStops.apply(visible, stored.layout(), writeStops);
     }
 }

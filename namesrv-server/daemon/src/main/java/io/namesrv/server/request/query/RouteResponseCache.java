@@ -169,7 +169,8 @@ public final class RouteResponseCache {
                 || !view.showsAnyBroker(route, stored.actingMasterIds())) {
             return null;
         }
-        TopicRouteData visible = WriteStops.apply(view.apply(route, stored.actingMasterIds()), key.writeStops());
+        TopicRouteData visible =
+                WriteStops.apply(view.apply(route, stored.actingMasterIds()), layout, key.writeStops());
         byte[] body = ResponseBodyEncoder.topicRoute(visible, "", key.dialect());
         responses.put(
                 key,

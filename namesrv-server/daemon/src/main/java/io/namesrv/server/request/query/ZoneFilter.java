@@ -1,6 +1,7 @@
 package io.namesrv.server.request.query;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicRouteData;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Restricts a route to the brokers of one zone. As in NameServer 5.3.3, a broker group without a master belongs to
- * every zone. The result can be empty.
- */
+/** Restricts a route to the brokers {@linkplain SendTarget#isInZone of one zone}. The result can be empty. */
 public final class ZoneFilter {
     private ZoneFilter() {}
 
@@ -19,7 +17,7 @@ public final class ZoneFilter {
         Set<String> removedBrokers = new HashSet<>();
         Map<String, List<String>> filterServers = new HashMap<>(route.filterServerTable());
         for (BrokerData group : route.brokerDatas()) {
-            if (group.hasMaster() && !group.zoneName().equalsIgnoreCase(zoneName)) {
+            if (!SendTarget.isInZone(group, zoneName)) {
                 removedBrokers.add(group.brokerName());
                 group.brokerAddrs().values().forEach(filterServers::remove);
             }

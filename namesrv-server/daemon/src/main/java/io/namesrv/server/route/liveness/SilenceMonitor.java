@@ -119,6 +119,7 @@ public final class SilenceMonitor implements AutoCloseable {
     private LongFunction<Optional<LinkState>> links = connection -> Optional.empty();
     private boolean probesWaiting;
     private long lastTick;
+    private long markChanges;
     private long nextRefresh = Long.MIN_VALUE;
     private long nextRound = Long.MIN_VALUE;
     private volatile Observations observations = new Observations(Map.of(), Map.of(), Map.of());
@@ -325,6 +326,7 @@ public final class SilenceMonitor implements AutoCloseable {
 
     private void stopWrites(Set<String> stopped) {
         Set<String> previous = writeStops.groups();
+        renewVersionsAfterMarks(previous);
         if (stopped.equals(previous)) {
             return;
         }
@@ -343,6 +345,15 @@ public final class SilenceMonitor implements AutoCloseable {
                     ? EventDetails.of(EventType.WRITES_STOPPED, "write permission removed while the master is silent")
                     : EventDetails.of(EventType.WRITES_RESUMED, "write stop ended");
             eventLog.record(event.group(group).by("monitor"));
+        }
+    }
+
+    /** A write stop depends on the topics that other masters lack, but these marks change no route version themselves. */
+    private void renewVersionsAfterMarks(Set<String> stopped) {
+        long previous = markChanges;
+        markChanges = routes.markChanges();
+        if (markChanges != previous && !stopped.isEmpty()) {
+            publisher.changed(routes.writeStopChanged(List.copyOf(stopped)), "monitor");
         }
     }
 

@@ -3,8 +3,11 @@ package io.namesrv.server.route.liveness;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.RouteLayout;
+import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.kv.KVConfigManager;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -44,20 +47,13 @@ public final class WriteStops {
         return affected ? stopped : Set.of();
     }
 
-    /** Removes the write permission of the stopped groups, unless no other group of the route accepts messages. */
-    public static TopicRouteData apply(TopicRouteData route, Set<String> stopped) {
-        if (stopped.isEmpty()) {
-            return route;
-        }
-        Set<String> others = route.brokerDatas().stream()
-                .filter(BrokerData::hasMaster)
-                .map(BrokerData::brokerName)
-                .filter(group -> !stopped.contains(group))
-                .collect(Collectors.toSet());
-        if (route.queueDatas().stream()
-                .noneMatch(queues -> others.contains(queues.brokerName())
-                        && (queues.perm() & PermName.WRITE) != 0
-                        && queues.writeQueueNums() > 0)) {
+    /**
+     * Removes the write permission of the stopped groups, unless no other group of the route takes the sends.
+     *
+     * @param route the part of the layout's route that the client sees
+     */
+    public static TopicRouteData apply(TopicRouteData route, RouteLayout layout, Set<String> stopped) {
+        if (stopped.isEmpty() || !hasReplacement(route, layout, stopped)) {
             return route;
         }
         return new TopicRouteData(
@@ -69,5 +65,18 @@ public final class WriteStops {
                 route.brokerDatas(),
                 route.filterServerTable(),
                 route.topicQueueMappingByBroker());
+    }
+
+    private static boolean hasReplacement(TopicRouteData route, RouteLayout layout, Set<String> stopped) {
+        Map<String, BrokerData> visible =
+                route.brokerDatas().stream().collect(Collectors.toMap(BrokerData::brokerName, group -> group));
+        Set<String> readOnly = new HashSet<>(stopped);
+        route.queueDatas().stream()
+                .filter(queues -> (queues.perm() & PermName.WRITE) == 0)
+                .forEach(queues -> readOnly.add(queues.brokerName()));
+        return layout.queues().stream().anyMatch(entry -> {
+            String group = entry.brokerName();
+            return new SendTarget(visible.get(group), readOnly.contains(group)).takesSends(entry);
+        });
     }
 }

@@ -80,4 +80,11 @@ class TraceBrokerDaemonTest extends ChecksFixture {
 
         assertThat(commandsFor("payments")).containsExactly("mqadmin updateTopic -t payments -r 8 -w 8 -p 6 -c c1");
     }
+
+    @Test
+    void empty_group_is_reported_if_only_some_other_groups_store_traces() throws Exception {
+        daemon.register(broker(1, "t1", TRACES), broker(2, "t1"), broker(3, TRACES));
+
+        assertThat(findings()).contains("broker_without_topics: b3 lacks 1 of the topics of cluster c1. [t1]");
+    }
 }

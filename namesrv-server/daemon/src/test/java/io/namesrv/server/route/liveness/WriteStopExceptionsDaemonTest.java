@@ -116,6 +116,21 @@ final class WriteStopExceptionsDaemonTest {
     }
 
     @Test
+    void topic_gets_its_writes_back_with_a_new_version_when_the_other_master_lacks_it() throws Exception {
+        Topic own = new Topic("b2");
+        registerAndSuspend(first, second.topics(own, new Topic("t1"), new Topic("t2")));
+        passSeconds(8);
+        assertThat(permOfSilentGroup("t1")).isEqualTo(4);
+        long version = daemon.routes().topicVersion("t1");
+
+        daemon.register(second.counter(2).topics(own, new Topic("t2")));
+        passSeconds(3);
+
+        assertThat(List.of(permOfSilentGroup("t1"), permOfSilentGroup("t2"))).containsExactly(6, 4);
+        assertThat(daemon.routes().topicVersion("t1")).isGreaterThan(version);
+    }
+
+    @Test
     void slaves_and_restored_masters_are_not_probed() throws Exception {
         daemon.with("routeSnapshotEnable", true)
                 .with("silentBrokerWriteStop", false)
