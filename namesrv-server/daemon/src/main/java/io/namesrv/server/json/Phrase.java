@@ -58,11 +58,6 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
         };
     }
 
-    /** Returns the names, numbers and other literals within this phrase. */
-    public Stream<String> literals() {
-        return pattern.isEmpty() ? Stream.of(text) : values.stream().flatMap(Phrase::literals);
-    }
-
     /** Returns a copy with converted literals, for example with their control characters escaped. */
     public Phrase mapLiterals(UnaryOperator<String> converter) {
         return pattern.map(known -> of(

@@ -77,7 +77,7 @@ final class AdviceCheck {
         });
         ProblemList problems = inspector.withReport(ProblemList::of).join();
         Stream.concat(
-                        problems.items().stream().flatMap(problem -> problem.commands().stream()),
+                        problems.items().stream().flatMap(problem -> problem.repair().commands().stream()),
                         problems.outage().stream().flatMap(outage -> outage.commands().stream()))
                 .map(DRAIN::matcher)
                 .filter(Matcher::matches)

@@ -12,14 +12,15 @@ import io.namesrv.server.observe.doctor.Inspector;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings.Window;
+import io.namesrv.server.observe.doctor.finding.Repair;
+import io.namesrv.server.observe.doctor.finding.Script;
+import io.namesrv.server.observe.doctor.finding.Script.Position;
+import io.namesrv.server.observe.doctor.finding.Subjects;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -27,57 +28,34 @@ import java.util.stream.Stream;
  * so a request repeats the check for the requested part.
  */
 public final class CheckEndpoints {
-    /** The number of findings that one run creates in the search for commands. */
-    private static final int FINDINGS_PER_RUN = 1000;
-
     /** A {@link Finding}. {@code since} is empty if no regular run has seen it, and its start is unknown. */
     record Item(
+            String id,
             String object,
             Phrase phrase,
             Optional<Instant> since,
             List<String> affected,
             long affectedOmitted,
-            String advice,
-            List<String> commands,
-            boolean moreCommands) {
+            @Inline Subjects subjects,
+            @Inline Repair repair) {
         static Item of(Finding complete) {
             Finding finding = complete.shortened();
             return new Item(
+                    finding.id(),
                     finding.object(),
                     finding.phrase(),
                     Optional.of(finding.since()).filter(time -> !time.equals(Instant.MAX)),
                     finding.affected(),
                     finding.affectedOmitted(),
-                    finding.advice(),
-                    finding.commands(),
-                    finding.moreCommands());
+                    finding.subjects(),
+                    finding.repair());
         }
     }
 
     record FindingPage(@Inline Page<Item> page, String severity, String meaning, Optional<String> skipped) {}
 
-    /** The affected names of a finding. {@code finding} is empty if the check does not report the object. */
+    /** The affected names of the selected findings, and the first of these findings. */
     record AffectedPage(@Inline Page<String> page, Optional<Item> finding) {}
-
-    /** A part of the commands of a check. Their total is unknown, because only the requested commands are built. */
-    public record CommandPage(List<String> items, Optional<String> next) {}
-
-    /** The next command: its finding, and its index there. A finding that ends between two requests shifts no others. */
-    private record Position(String object, int index) {
-        private static final Pattern FORMAT = Pattern.compile("(\\d{1,9}):(.*)", Pattern.DOTALL);
-
-        static Position parse(String cursor) {
-            Matcher matcher = FORMAT.matcher(cursor);
-            if (!matcher.matches()) {
-                throw AdminException.badRequest(Phrase.of("cursor: expected the value of next"));
-            }
-            return new Position(matcher.group(2), Integer.parseInt(matcher.group(1)));
-        }
-
-        String cursor() {
-            return index + ":" + object;
-        }
-    }
 
     private final Inspector inspector;
 
@@ -100,7 +78,7 @@ public final class CheckEndpoints {
     }
 
     private CompletableFuture<AdminResponse> findings(AdminRequest request) {
-        Window window = new Window(Optional.empty(), Pagination.cursor(request), Pagination.limit(request));
+        Window window = Window.page(Pagination.cursor(request), Pagination.limit(request));
         return inspector.withCheck(checkOf(request), check -> {
             CheckResult result = check.apply(window);
             Page<Item> page = Pagination.part(
@@ -110,61 +88,45 @@ public final class CheckEndpoints {
     }
 
     private CompletableFuture<AdminResponse> affected(AdminRequest request) {
-        String object = request.parameter("object")
-                .orElseThrow(() -> AdminException.badRequest(Phrase.of("object is required")));
-        return inspector.withCheck(checkOf(request), check -> {
-            Optional<Finding> finding = find(check, object);
-            List<String> names = finding.map(Finding::affected).orElse(List.of());
-            return AdminResponse.json(
-                    new AffectedPage(Pagination.page(request, names, name -> name, "object"), finding.map(Item::of)));
-        });
-    }
-
-    private static Optional<Finding> find(Function<Window, CheckResult> check, String object) {
-        return check.apply(new Window(Optional.of(object), 0, 1)).findings().stream()
-                .filter(finding -> finding.object().equals(object))
-                .findFirst();
-    }
-
-    private CompletableFuture<AdminResponse> commands(AdminRequest request) {
-        int limit = Pagination.limit(request);
-        Optional<String> only = request.parameter("object");
-        Position start = request.parameter("cursor").map(Position::parse).orElse(new Position(only.orElse(""), 0));
-        return inspector.withCheck(checkOf(request), check -> {
-            List<String> commands = new ArrayList<>();
-            Optional<Position> next = Optional.of(start);
-            while (next.isPresent() && commands.isEmpty()) {
-                List<Finding> findings = only.isPresent()
-                        ? find(check, only.get()).stream().toList()
-                        : check.apply(new Window(Optional.of(next.get().object()), 0, FINDINGS_PER_RUN + 1))
-                                .findings();
-                next = collect(findings, next.get(), limit, commands);
-            }
-            return AdminResponse.json(new CommandPage(commands, next.map(Position::cursor)));
-        });
-    }
-
-    /**
-     * Adds the commands from a position on, and returns the position of the next command. Stops before a finding that
-     * lacks commands, because only the first finding of a run is certainly complete.
-     */
-    private static Optional<Position> collect(
-            List<Finding> findings, Position start, int limit, List<String> commands) {
-        for (int i = 0; i < findings.size(); i++) {
-            Finding finding = findings.get(i);
-            boolean focused = finding.object().equals(start.object());
-            if (i == FINDINGS_PER_RUN || (finding.moreCommands() && !focused)) {
-                return Optional.of(new Position(finding.object(), 0));
-            }
-            for (int index = focused ? start.index() : 0;
-                    index < finding.commands().size();
-                    index++) {
-                if (commands.size() == limit) {
-                    return Optional.of(new Position(finding.object(), index));
-                }
-                commands.add(finding.commands().get(index));
-            }
+        if (request.parameter("id").isEmpty() && request.parameter("object").isEmpty()) {
+            throw AdminException.badRequest(Phrase.of("id or object is required"));
         }
-        return Optional.empty();
+        return inspector.withCheck(checkOf(request), check -> {
+            List<Finding> findings = List.copyOf(
+                    check.apply(Window.complete(selectionOf(request))).findings());
+            List<String> names = findings.stream()
+                    .flatMap(finding -> finding.affected().stream())
+                    .distinct()
+                    .toList();
+            return AdminResponse.json(new AffectedPage(
+                    Pagination.page(request, names, name -> name, "id", "object"),
+                    findings.stream().findFirst().map(Item::of)));
+        });
+    }
+
+    /** An ID selects one finding, and an object all its findings. */
+    private static BiPredicate<String, String> selectionOf(AdminRequest request) {
+        Optional<String> onlyId = request.parameter("id");
+        Optional<String> onlyObject = request.parameter("object");
+        return (id, object) ->
+                onlyId.orElse(id).equals(id) && onlyObject.orElse(object).equals(object);
+    }
+
+    /** Each page repeats the check, so only the large pages of {@code unlimited} keep the work for a long script linear. */
+    private CompletableFuture<AdminResponse> commands(AdminRequest request) {
+        boolean unlimited = request.choice("unlimited", List.of(true, false), String::valueOf)
+                .orElse(false);
+        int limit = unlimited ? Integer.MAX_VALUE : Pagination.limit(request);
+        Optional<String> repair = request.parameter("repair");
+        if (repair.isPresent() && !Repair.exists(repair.get())) {
+            throw AdminException.badRequest(Phrase.of("no repair has this name"));
+        }
+        Position start = request.parameter("cursor")
+                .map(cursor -> Position.parse(cursor)
+                        .orElseThrow(() -> AdminException.badRequest(Phrase.of("cursor: expected the value of next"))))
+                .orElse(Position.START);
+        Window window = Window.complete(selectionOf(request).and((id, object) -> id.compareTo(start.id()) >= 0));
+        return inspector.withCheck(
+                checkOf(request), check -> AdminResponse.json(Script.of(check.apply(window), repair, start, limit)));
     }
 }

@@ -9,12 +9,15 @@ import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
+import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.Findings.Window;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.Impact;
@@ -27,9 +30,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -90,8 +96,35 @@ public final class InspectionEndpoints {
 
     private CompletableFuture<AdminResponse> problems(AdminRequest request) {
         Optional<String> group = request.parameter("broker");
-        UnaryOperator<CheckResult> select = check -> group.map(check::ofGroup).orElseGet(check::shortened);
-        return inspector.withReport(report -> AdminResponse.json(ProblemList.of(report.shortened(select))));
+        if (group.isEmpty()) {
+            return inspector.withReport(report -> problemsOf(report, CheckResult::shortened));
+        }
+        return inspector.withReport(report -> report).thenCompose(report -> problemsOfGroup(report, group.get()));
+    }
+
+    /** Repeats each check whose findings about the group may not be among the first, which the report has. */
+    private CompletableFuture<AdminResponse> problemsOfGroup(CheckReport report, String group) {
+        Map<String, CompletableFuture<CheckResult>> results = new HashMap<>();
+        for (CheckResult check : report.checks()) {
+            results.put(
+                    check.name(),
+                    check.omitsGroups()
+                            ? inspector.withCheck(
+                                    CheckName.valueOf(check.name().toUpperCase(Locale.ROOT)),
+                                    run -> run.apply(Window.page(0, Integer.MAX_VALUE))
+                                            .ofGroup(group)
+                                            .foundBy(report.at()))
+                            : CompletableFuture.completedFuture(check.ofGroup(group)));
+        }
+        return CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> problemsOf(
+                        report,
+                        check -> Objects.requireNonNull(results.get(check.name()))
+                                .join()));
+    }
+
+    private static AdminResponse problemsOf(CheckReport report, UnaryOperator<CheckResult> selection) {
+        return AdminResponse.json(ProblemList.of(report.shortened(selection)));
     }
 
     private AdminResponse latestComparison() {

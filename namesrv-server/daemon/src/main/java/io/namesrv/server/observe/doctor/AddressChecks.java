@@ -14,6 +14,7 @@ import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.status.ConnectionStatsCache;
@@ -70,12 +71,12 @@ final class AddressChecks {
             }
             Optional<InetAddress> source =
                     Optional.ofNullable(remoteSources.get(broker.connection().value()));
-            List<String> commands = source.map(address -> suggester.updateBroker(
+            Repair repair = source.map(address -> suggester.updateBroker(
                             Suggestion.SET_BROKER_IP,
                             broker.brokerAddr(),
                             "brokerIP1",
                             NetUtil.toAddressString(address)))
-                    .orElse(List.of());
+                    .orElse(Repair.NONE);
             Optional<String> host = hostOf(broker.brokerAddr());
             String name = BrokerChecks.nameOf(broker);
             if (host.isEmpty() || isWildcard(host.get())) {
@@ -83,18 +84,18 @@ final class AddressChecks {
                         "{} has registered {}, which is not the address of a host.", name, broker.brokerAddr());
                 findings.add(
                         host.isEmpty()
-                                ? new Finding(name, cause).advising(Advice.CORRECT_ADDRESS, List.of())
-                                : withCommands(new Finding(name, cause), commands));
+                                ? BrokerChecks.findingOf(broker, cause).advising(Advice.CORRECT_ADDRESS)
+                                : withCommands(BrokerChecks.findingOf(broker, cause), repair));
             } else if (source.isPresent()) {
                 Phrase cause = Phrase.of(
                         "{} runs on {}, but has registered the loopback address {}.",
                         name,
                         NetUtil.toAddressString(source.get()),
                         broker.brokerAddr());
-                findings.add(withCommands(new Finding(name, cause), commands));
+                findings.add(withCommands(BrokerChecks.findingOf(broker, cause), repair));
             } else if (!remoteSources.isEmpty() && broker.hasRegisteredHere()) {
-                findings.add(new Finding(
-                        name,
+                findings.add(BrokerChecks.findingOf(
+                        broker,
                         Phrase.of(
                                 "{} has registered the loopback address {}, but other machines use this name server.",
                                 name,
@@ -104,8 +105,10 @@ final class AddressChecks {
         return findings;
     }
 
-    private static Finding withCommands(Finding finding, List<String> commands) {
-        return commands.isEmpty() ? finding : finding.advising(Advice.SET_BROKER_IP_BY_COMMAND, commands);
+    private static Finding withCommands(Finding finding, Repair repair) {
+        return repair.hasCommands()
+                ? finding.advising(Advice.SET_BROKER_IP_BY_COMMAND, repair)
+                : finding.repairedBy(repair);
     }
 
     /**
@@ -151,15 +154,14 @@ final class AddressChecks {
                             view.name(),
                             name,
                             address);
-                    findings.add(new Finding(remote ? name : view.name(), cause)
-                            .advising(Advice.CORRECT_VIEW_RULE, List.of()));
+                    findings.add(new Finding(remote ? name : view.name(), cause).advising(Advice.CORRECT_VIEW_RULE));
                 } else if (client != null && isLoopback(host)) {
                     Phrase cause = Phrase.of(
                             "A client at {} gets the loopback address {} for {}, which leads to its own machine.",
                             NetUtil.toAddressString(client),
                             address,
                             name);
-                    findings.add(new Finding(name, cause).advising(Advice.SET_BROKER_IP, List.of()));
+                    findings.add(new Finding(name, cause).advising(Advice.SET_BROKER_IP));
                 }
             });
         }

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /** The checks of the roles, identities and registrations of brokers. */
 final class BrokerChecks {
@@ -53,7 +53,9 @@ final class BrokerChecks {
                 .filter(outage -> outage.kind() == Outage.Kind.SHUT_DOWN && !outage.outOfService())
                 .filter(outage -> outage.since().plus(RESTART_TIME).isBefore(inspection.now()))
                 .filter(outage -> states.isMissingMaster(outage) && states.of(outage.group()) == GroupState.LOST)
-                .forEach(outage -> findings.add(describeWithoutMaster(outage.group(), inspection)));
+                .map(Outage::group)
+                .distinct()
+                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
     }
 
     /** Returns the groups whose missing master needs no alert of its own: an outage reports them, or nobody uses them. */
@@ -86,7 +88,8 @@ final class BrokerChecks {
                         crashes.get(crashes.size() - 1).address(),
                         crashes.size(),
                         MasterCrashes.PERIOD.toMinutes());
-                findings.add(new Finding(group, cause).startedBy(crashes.get(0).at()));
+                findings.add(
+                        Finding.ofGroup(group, cause).startedBy(crashes.get(0).at()));
             }
         });
     }
@@ -97,7 +100,8 @@ final class BrokerChecks {
         Phrase cause = ActingMasters.describe(group, inspection)
                 .map(acting -> Phrase.of("{} has no master. {}", group, acting))
                 .orElseGet(() -> Phrase.of("{} has no master.", group));
-        Finding finding = new Finding(group, cause, addresses, List.of())
+        Finding finding = Finding.ofGroup(group, cause)
+                .affecting(addresses)
                 .startedBy(master.map(Outage::since).orElse(Instant.MAX));
         return master.filter(outage ->
                         outage.kind() == Outage.Kind.DEMOTED || !OutageChecks.isSingleFailure(outage, inspection))
@@ -118,8 +122,9 @@ final class BrokerChecks {
         withoutRole.update(members.keySet(), inspection.now()).forEach((group, since) -> {
             if (since.plus(ELECTION_TIME).isBefore(inspection.now())) {
                 Phrase cause = Phrase.of("A member of {} is neither master nor slave.", group);
-                findings.add(
-                        new Finding(group, cause, members.getOrDefault(group, List.of()), List.of()).startedBy(since));
+                findings.add(Finding.ofGroup(group, cause)
+                        .affecting(members.getOrDefault(group, List.of()))
+                        .startedBy(since));
             }
         });
     }
@@ -132,7 +137,7 @@ final class BrokerChecks {
                     "The master of {} sends heartbeats, but probes do not reach it at {}.",
                     master.brokerName(),
                     target);
-            findings.add(new Finding(master.brokerName(), cause));
+            findings.add(Finding.ofGroup(master.brokerName(), cause));
         });
     }
 
@@ -148,7 +153,8 @@ final class BrokerChecks {
                 .contests()
                 .forEach(contest -> add(rivals, contest.subject()).addAll(contest.rivals()));
         // Brokers on different machines can share an address without replacing each other.
-        for (BrokerLiveInfo broker : inspection.sources().routes().brokers()) {
+        List<BrokerLiveInfo> brokers = inspection.sources().routes().brokers();
+        for (BrokerLiveInfo broker : brokers) {
             if (!broker.isProvisional()) {
                 add(rivals, broker.brokerAddr()).add(nameOf(broker));
                 inspection
@@ -160,14 +166,18 @@ final class BrokerChecks {
         }
         rivals.forEach((subject, names) -> {
             if (names.size() > 1) {
-                findings.add(new Finding(
-                        subject,
-                        Phrase.of("Several brokers register as {}: {}.", subject, Phrase.join(List.copyOf(names)))));
+                Phrase cause =
+                        Phrase.of("Several brokers register as {}: {}.", subject, Phrase.join(List.copyOf(names)));
+                List<String> groups = brokers.stream()
+                        .filter(broker -> subject.equals(broker.brokerAddr()) || subject.equals(nameOf(broker)))
+                        .map(BrokerLiveInfo::brokerName)
+                        .toList();
+                findings.add(new Finding(subject, cause).aboutGroups(groups));
             }
         });
-        Map<String, BrokerData> groups = inspection.states().groups();
-        reportLookalikes(groups.values().stream().map(BrokerData::cluster), findings);
-        reportLookalikes(groups.keySet().stream(), findings);
+        Collection<BrokerData> groups = inspection.states().groups().values();
+        reportLookalikes(groups, BrokerData::cluster, findings);
+        reportLookalikes(groups, BrokerData::brokerName, findings);
     }
 
     private static Finding describeOtherCluster(BrokerLiveInfo slave, String statedCluster) {
@@ -176,18 +186,25 @@ final class BrokerChecks {
                 nameOf(slave),
                 '"' + statedCluster + '"',
                 '"' + slave.clusterName() + '"');
-        return new Finding(nameOf(slave), cause).advising(Advice.CORRECT_CLUSTER, List.of());
+        return findingOf(slave, cause).advising(Advice.CORRECT_CLUSTER);
     }
 
-    private static void reportLookalikes(Stream<String> names, Findings findings) {
+    private static void reportLookalikes(
+            Collection<BrokerData> groups, Function<BrokerData, String> nameOf, Findings findings) {
         Map<String, Set<String>> spellings = new HashMap<>();
-        names.forEach(name -> add(spellings, UserText.strip(name)).add('"' + name + '"'));
+        groups.stream()
+                .map(nameOf)
+                .forEach(name -> add(spellings, UserText.strip(name)).add('"' + name + '"'));
         spellings.forEach((name, variants) -> {
             if (variants.size() > 1) {
                 Phrase cause = Phrase.of(
                         "Brokers register the names {}, which differ only by blanks.",
                         Phrase.join(List.copyOf(variants)));
-                findings.add(new Finding(name, cause).advising(Advice.CORRECT_NAME, List.of()));
+                List<String> named = groups.stream()
+                        .filter(group -> UserText.strip(nameOf.apply(group)).equals(name))
+                        .map(BrokerData::brokerName)
+                        .toList();
+                findings.add(new Finding(name, cause).aboutGroups(named).advising(Advice.CORRECT_NAME));
             }
         });
     }
@@ -207,10 +224,14 @@ final class BrokerChecks {
                         group,
                         skipped.limit().key(),
                         skipped.limit().max());
-                Finding finding = new Finding(group, cause, List.of(skipped.example()), List.of());
+                Finding finding = Finding.ofGroup(group, cause).affecting(List.of(skipped.example()));
                 findings.add(ServerChecks.adviseHeap(finding, skipped.limit().key(), inspection));
             }
         });
+    }
+
+    static Finding findingOf(BrokerLiveInfo broker, Phrase cause) {
+        return new Finding(nameOf(broker), cause).aboutGroups(List.of(broker.brokerName()));
     }
 
     static String nameOf(BrokerLiveInfo broker) {

@@ -9,6 +9,7 @@ import io.namesrv.server.observe.doctor.ClusterBalance.Share;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
@@ -84,7 +85,8 @@ final class BrokerWithoutTopicsCheck {
                                 || !inspection.states().hasApplicationTopics(group))
                         .map(share ->
                                 inspection.suggester().updateTopic(topic, share.model(), cluster.masterOf(group))))
-                .map(command -> new Finding(group, finding.phrase(), List.of(), command).orAdvising(finding.advice()));
+                .map(command ->
+                        finding.repairedBy(command).orAdvising(finding.repair().advice()));
     }
 
     private static List<Share> withoutSilenced(List<Share> shares, Findings findings) {
@@ -133,7 +135,7 @@ final class BrokerWithoutTopicsCheck {
 
     private static Finding describe(
             String group, ClusterBalance cluster, List<Share> expected, CommandSuggester suggester, Findings findings) {
-        NameSampler<Share> missing = new NameSampler<>(findings.limitOf(group));
+        NameSampler<Share> missing = new NameSampler<>(findings.limit());
         for (Share share : expected) {
             if (hasGroup(share.queues(), group)) {
                 continue;
@@ -144,15 +146,14 @@ final class BrokerWithoutTopicsCheck {
                 }
             }
         }
-        List<String> commands = new ArrayList<>();
-        missing.first()
-                .forEach((topic, share) ->
-                        commands.addAll(suggester.updateTopic(topic, share.model(), cluster.masterOf(group))));
+        Repair repair = Repair.all(missing.first().entrySet().stream()
+                .map(topic ->
+                        suggester.updateTopic(topic.getKey(), topic.getValue().model(), cluster.masterOf(group))));
         Phrase cause = Phrase.of(
                 "{} lacks {} of the topics of cluster {}.",
                 group,
                 missing.names().total(),
                 cluster.name());
-        return Finding.ofSample(group, cause, missing.names()).repairingEach(commands);
+        return Finding.ofGroup(group, cause).aboutTopics(missing.names()).repairingEach(repair);
     }
 }

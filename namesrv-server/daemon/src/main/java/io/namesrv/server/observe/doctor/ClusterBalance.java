@@ -5,6 +5,7 @@ import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Placement;
@@ -110,16 +111,16 @@ record ClusterBalance(String name, Map<String, BrokerData> groups, boolean compl
     /**
      * Returns the commands that create a topic on all {@link #groups}.
      *
-     * @param update the command without a cluster or broker
      * @param present the groups that already have the topic
      */
-    List<String> createOnAllGroups(CommandSuggester.Command update, Set<String> present) {
-        return complete
-                ? update.with("-c", name).ifSafe()
-                : groups.keySet().stream()
-                        .filter(group -> !present.contains(group))
-                        .flatMap(group -> update.with("-b", masterOf(group)).ifSafe().stream())
-                        .toList();
+    Repair createOnAllGroups(String topic, QueueData queues, Set<String> present, CommandSuggester suggester) {
+        Repair onCluster = suggester.updateTopic(topic, queues).with("-c", name).toRepair(topic);
+        if (complete && onCluster.hasCommands() && onCluster.firstSteps().isEmpty()) {
+            return onCluster;
+        }
+        return Repair.all(groups.keySet().stream()
+                .filter(group -> !present.contains(group))
+                .map(group -> suggester.updateTopic(topic, queues, masterOf(group))));
     }
 
     /** Returns the address of the master of a group in {@link #groups}. */

@@ -8,6 +8,7 @@ import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -59,9 +60,9 @@ final class DrainCheck {
         if (permission == GroupState.READ_ONLY) {
             cause = Phrase.of("{} is read-only (brokerPermission).", group);
         }
-        Finding finding = new Finding(group, cause);
+        Finding finding = Finding.ofGroup(group, cause);
         return inspection.states().of(group) == GroupState.UNRESPONSIVE
-                ? finding.advising(Advice.RECOVER_FIRST, List.of())
+                ? finding.advising(Advice.RECOVER_FIRST)
                 : advise(finding, permission, List.of(group), inspection);
     }
 
@@ -71,19 +72,18 @@ final class DrainCheck {
         if (permission == GroupState.DRAINED) {
             return finding.advising(
                     Advice.END_DRAIN,
-                    groups.stream()
-                            .flatMap(group -> suggester.drain(Suggestion.UNDO_DRAIN, group).stream())
-                            .toList());
+                    Repair.all(groups.stream().map(group -> suggester.drain(Suggestion.UNDO_DRAIN, group))));
         }
         return finding.advising(
                 Advice.GRANT_PERMISSION,
-                groups.stream()
-                        .flatMap(group -> inspection.states().masterOf(group).stream())
-                        .flatMap(master ->
-                                suggester
-                                        .updateBroker(Suggestion.SET_BROKER_PERMISSION, master, "brokerPermission", 6)
-                                        .stream())
-                        .toList());
+                Repair.all(groups.stream()
+                        .map(group -> inspection
+                                .states()
+                                .masterOf(group)
+                                .map(master -> suggester.updateBroker(
+                                        Suggestion.SET_BROKER_PERMISSION, master, "brokerPermission", 6))
+                                .orElseGet(() ->
+                                        Repair.omitting(Phrase.of("No command for {}: it has no master.", group))))));
     }
 
     /** Returns the time in a value of the form {@code by=PEER at=TIME}. Operators can also store other values. */

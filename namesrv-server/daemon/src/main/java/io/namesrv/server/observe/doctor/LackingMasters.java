@@ -8,6 +8,7 @@ import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Placement;
@@ -91,12 +92,14 @@ final class LackingMasters {
                         .add(new Lack(topics, lack.entry(), lack.effect()));
             }
             if (failing && lacks.stream().anyMatch(lack -> !silences.apply(lack.group()))) {
-                findings.countUnavailableTopics(countOtherwiseAvailable(topics, placement.queues()));
+                findings.countUnavailableTopics(
+                        countOtherwiseAvailable(topics, placement.queues()),
+                        lacks.stream().map(Lack::group).toList());
             }
         }
         findings.addAll(
                 List.copyOf(byGroup.keySet()),
-                group -> describe(group, Objects.requireNonNull(byGroup.get(group)), findings.limitOf(group)));
+                group -> describe(group, Objects.requireNonNull(byGroup.get(group)), findings.limit()));
     }
 
     private long countOtherwiseAvailable(List<String> topics, List<TopicQueueEntry> queues) {
@@ -173,14 +176,14 @@ final class LackingMasters {
                     cause,
                     join(created.names()));
         }
-        List<String> commands = new ArrayList<>();
-        all.first().forEach((topic, entry) -> commands.addAll(diagnosis.create(topic, entry.declared(), group)));
+        Repair repair = Repair.all(all.first().entrySet().stream()
+                .map(topic -> diagnosis.create(topic.getKey(), topic.getValue().declared(), group)));
         boolean inDoubt = lacks.stream().anyMatch(lack -> lack.entry().permInDoubt());
         Advice advice = inDoubt ? Advice.RESTORE_READ_ONLY_TOPICS : Advice.RESTORE_TOPICS;
-        Finding finding = Finding.ofSample(group, cause, all.names());
-        return commands.isEmpty()
-                ? finding.advising(Advice.RESTORE_TOPICS_BY_HAND, List.of())
-                : finding.advising(advice, List.of()).repairingEach(commands);
+        return Finding.ofGroup(group, cause)
+                .aboutTopics(all.names())
+                .repairingEach(repair)
+                .advising(repair.hasCommands() ? advice : Advice.RESTORE_TOPICS_BY_HAND);
     }
 
     private static Phrase join(TruncatedNames names) {

@@ -55,8 +55,9 @@ final class LockoutCheck {
                 .filter(topic -> TopicKind.of(topic) != TopicKind.SYSTEM)
                 .sorted()
                 .toList();
-        return new Finding(lockout.name(), cause, topics, List.of())
-                .advising(adviceFor(lockout), List.of())
+        return new Finding(lockout.name(), cause)
+                .affecting(topics)
+                .advising(adviceFor(lockout))
                 .startedBy(inspection.now().minusMillis(ageMillis));
     }
 

@@ -79,7 +79,10 @@ public final class OutageChecks {
                     countBrokers(states));
             Instant since =
                     Collections.min(outages.values().stream().map(Outage::since).toList());
-            findings.add(new Finding(NETWORK, cause, List.copyOf(outages.keySet()), List.of()).startedBy(since));
+            findings.add(new Finding(NETWORK, cause)
+                    .affecting(List.copyOf(outages.keySet()))
+                    .aboutGroups(outages.values().stream().map(Outage::group).toList())
+                    .startedBy(since));
             return;
         }
         findings.addAll(
@@ -108,7 +111,9 @@ public final class OutageChecks {
         if (outage.kind() == Kind.WRITE_STOPPED) {
             cause = Phrase.of("{} Its writes are stopped where another group can take them.", cause);
         }
-        Finding finding = new Finding(outage.name(), cause).startedBy(outage.since());
+        Finding finding = new Finding(outage.name(), cause)
+                .aboutGroups(List.of(outage.group()))
+                .startedBy(outage.since());
         // The usual advice for a lost broker also explains how to dismiss it.
         return outage.kind().isRemoval() && isSingleFailure(outage, inspection)
                 ? finding
@@ -212,16 +217,16 @@ public final class OutageChecks {
         if (repair == Advice.CHECK_LINK) {
             return adviseBorrowing(finding, inspection);
         } else if (isCertain(outage) && !isSingleFailure(outage, inspection)) {
-            return finding.advising(Advice.FOLLOW_OUTAGE, List.of());
+            return finding.advising(Advice.FOLLOW_OUTAGE);
         } else if (repair != Advice.RESTART
                 || outage.id() != MasterAddress.ID
                 || outage.kind() == Kind.WRITE_STOPPED
                 || states.permissionOf(group) != GroupState.IN_SERVICE
                 || !states.hasTopics(group)) {
-            return finding.advising(repair, List.of());
+            return finding.advising(repair);
         }
         return states.isLastWriter(group)
-                ? finding.advising(Advice.RESTART_LAST_GROUP, List.of())
+                ? finding.advising(Advice.RESTART_LAST_GROUP)
                 : finding.advising(
                         Advice.RESTART_OR_DRAIN, inspection.suggester().drain(Suggestion.DRAIN, group));
     }
@@ -232,7 +237,7 @@ public final class OutageChecks {
         String setting = ConfigKeys.REPAIR_FROM_PEERS.name();
         return inspection.config().get(ConfigKeys.REPAIR_FROM_PEERS)
                         || inspection.config().get(ConfigKeys.CONFIG_BLACK_LIST).contains(setting)
-                ? finding.advising(Advice.CHECK_LINK, List.of())
+                ? finding.advising(Advice.CHECK_LINK)
                 : finding.advising(
                         Advice.CHECK_LINK_OR_BORROW,
                         suggester.updateSetting(Suggestion.ENABLE_REPAIR, suggester.ownAddress(), setting, "true"));

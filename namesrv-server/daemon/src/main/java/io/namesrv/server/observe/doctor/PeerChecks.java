@@ -9,6 +9,7 @@ import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.Difference;
@@ -51,7 +52,7 @@ final class PeerChecks {
                     "The name server {} does not admit this one, so nothing is loaded from it: {}.",
                     peer.address(),
                     failure);
-            return new Finding(peer.address(), cause).advising(Advice.ADMIT_SERVER, List.of());
+            return new Finding(peer.address(), cause).advising(Advice.ADMIT_SERVER);
         }
         return new Finding(
                 peer.address(), Phrase.of("The name server {} cannot be queried: {}.", peer.address(), failure));
@@ -118,12 +119,13 @@ final class PeerChecks {
         }
         serverCounts.values().removeIf(count -> count == descriptions.size());
         List<String> brokers = List.copyOf(serverCounts.keySet());
-        Finding finding =
-                new Finding(name, differs(name, descriptions), brokers, addAllServers(brokers, inspection.suggester()));
+        Finding finding = Finding.ofGroup(name, differs(name, descriptions))
+                .affecting(brokers)
+                .repairedBy(addAllServers(brokers, inspection.suggester()));
         BrokerData own = byServer.get(comparison.servers().get(0).server());
         boolean lacksBrokers = !brokers.isEmpty()
                 && (own == null || !own.brokerAddrs().values().containsAll(brokers));
-        return lacksBrokers && finding.commands().isEmpty()
+        return lacksBrokers && !finding.repair().hasCommands()
                 ? OutageChecks.adviseBorrowing(finding, inspection)
                 : finding;
     }
@@ -136,15 +138,11 @@ final class PeerChecks {
     }
 
     /** Returns no commands without a served list, because the address at which brokers reach this server is unknown. */
-    private static List<String> addAllServers(List<String> brokers, CommandSuggester suggester) {
-        return brokers.stream()
+    private static Repair addAllServers(List<String> brokers, CommandSuggester suggester) {
+        return Repair.all(brokers.stream()
                 .filter(broker -> suggester.served())
-                .flatMap(
-                        broker -> suggester
-                                .updateBroker(
-                                        Suggestion.SET_NAMESRV_ADDR, broker, "namesrvAddr", suggester.allAddresses())
-                                .stream())
-                .toList();
+                .map(broker -> suggester.updateBroker(
+                        Suggestion.SET_NAMESRV_ADDR, broker, "namesrvAddr", suggester.allAddresses())));
     }
 
     /** Finds groups that are drained at only some name servers. */
@@ -156,11 +154,10 @@ final class PeerChecks {
                         .map(version -> describeDrain(nameOf(version.server(), comparison, inspection), version))
                         .toList();
                 Suggestion repair = drain.preferredValue().isPresent() ? Suggestion.DRAIN : Suggestion.UNDO_DRAIN;
-                findings.add(new Finding(
-                        group,
-                        differs(group, descriptions),
-                        List.of(),
-                        inspection.suggester().drain(repair, drain.key().name())));
+                findings.add(new Finding(group, differs(group, descriptions))
+                        .aboutGroups(List.of(drain.key().name()))
+                        .repairedBy(
+                                inspection.suggester().drain(repair, drain.key().name())));
             }
         });
     }
@@ -190,10 +187,10 @@ final class PeerChecks {
         List<Phrase> descriptions = setting.versions().stream()
                 .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version))
                 .toList();
-        List<String> commands = inspection
+        Repair repair = inspection
                 .suggester()
                 .updateKey(key.namespace(), key.name(), setting.preferredValue().orElse(null));
-        return new Finding(name, differs(name, descriptions), List.of(), commands);
+        return new Finding(name, differs(name, descriptions)).repairedBy(repair);
     }
 
     private static Phrase describeValue(String server, Disagreement.Version version) {
@@ -238,12 +235,13 @@ final class PeerChecks {
                 values.values(), Comparator.comparing(value -> Collections.frequency(values.values(), value)));
         values.values().removeIf(usual::equals);
         List<String> others = List.copyOf(values.keySet());
-        List<String> commands =
-                ConfigKeys.find(setting).filter(ConfigKey::isUpdatable).isPresent()
-                        ? inspection
-                                .suggester()
-                                .updateSetting(Suggestion.ALIGN_SETTING, String.join(";", others), setting, usual)
-                        : List.of();
-        return new Finding(setting, differs(setting, descriptions), others, commands);
+        Repair repair = ConfigKeys.find(setting).filter(ConfigKey::isUpdatable).isPresent()
+                ? inspection
+                        .suggester()
+                        .updateSetting(Suggestion.ALIGN_SETTING, String.join(";", others), setting, usual)
+                : Repair.NONE;
+        return new Finding(setting, differs(setting, descriptions))
+                .affecting(others)
+                .repairedBy(repair);
     }
 }

@@ -8,6 +8,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Placement;
 import java.util.ArrayList;
@@ -44,14 +45,15 @@ final class QueueChecks {
 
     private static Finding describeSingle(
             String topic, QueueData queues, ClusterBalance cluster, CommandSuggester suggester) {
-        List<String> commands =
-                cluster.createOnAllGroups(suggester.updateTopic(topic, queues), Set.of(queues.brokerName()));
+        Repair repair = cluster.createOnAllGroups(topic, queues, Set.of(queues.brokerName()), suggester);
         Phrase cause = Phrase.of(
                 "{} is only on {}, although cluster {} has more broker groups.",
                 topic,
                 queues.brokerName(),
                 cluster.name());
-        return new Finding(topic, cause, List.of(queues.brokerName()), commands);
+        return Finding.ofTopic(topic, cause)
+                .affecting(List.of(queues.brokerName()))
+                .repairedBy(repair);
     }
 
     /** Finds topics whose numbers of queues differ between the groups of a cluster. */
@@ -105,13 +107,13 @@ final class QueueChecks {
         // Consumers would never read a write queue that is not also a read queue.
         int read = active.stream().mapToInt(QueueData::readQueueNums).reduce(write, Math::max);
         List<String> smaller = new ArrayList<>();
-        List<String> commands = new ArrayList<>();
+        List<Repair> commands = new ArrayList<>();
         for (QueueData queues : active) {
             String group = queues.brokerName();
             QueueData target = new QueueData(group, read, write, queues.perm(), queues.topicSysFlag());
             if (!hasSameNumbers(queues, target)) {
                 smaller.add(group);
-                commands.addAll(suggester.updateTopic(topic, target, cluster.masterOf(group)));
+                commands.add(suggester.updateTopic(topic, target, cluster.masterOf(group)));
             }
         }
         Phrase cause = Phrase.of(
@@ -121,7 +123,7 @@ final class QueueChecks {
                 write,
                 smaller.size(),
                 active.size());
-        return new Finding(topic, cause, smaller, commands);
+        return Finding.ofTopic(topic, cause).affecting(smaller).repairedBy(Repair.all(commands));
     }
 
     /** Finds topics that have more write queues than read queues on a group. */
@@ -144,7 +146,7 @@ final class QueueChecks {
         List<String> partlyRead = new ArrayList<>();
         for (TopicQueueEntry entry : entries) {
             QueueData queues = entry.declared();
-            if (ClusterBalance.isActive(queues) && (queues.perm() & PermName.READ) == 0) {
+            if (isWriteOnly(queues)) {
                 writeOnly.add(entry.brokerName());
             } else if (hasUnreadQueues(queues)) {
                 partlyRead.add(entry.brokerName());
@@ -166,6 +168,10 @@ final class QueueChecks {
         return sentences;
     }
 
+    static boolean isWriteOnly(QueueData queues) {
+        return ClusterBalance.isActive(queues) && (queues.perm() & PermName.READ) == 0;
+    }
+
     private static boolean hasUnreadQueues(QueueData queues) {
         return ClusterBalance.isActive(queues)
                 && (queues.perm() & PermName.READ) != 0
@@ -177,14 +183,16 @@ final class QueueChecks {
                 .map(TopicQueueEntry::declared)
                 .filter(QueueChecks::hasUnreadQueues)
                 .toList();
-        List<String> commands = new ArrayList<>();
+        List<Repair> commands = new ArrayList<>();
         for (QueueData queues : affected) {
             BrokerData group = inspection.states().groups().get(queues.brokerName());
             if (group != null && inspection.states().of(group.brokerName()) == GroupState.IN_SERVICE) {
                 int count = queues.writeQueueNums();
                 QueueData target =
                         new QueueData(group.brokerName(), count, count, queues.perm(), queues.topicSysFlag());
-                commands.addAll(inspection.suggester().updateTopic(topic, target, group.minBrokerAddr()));
+                commands.add(inspection.suggester().updateTopic(topic, target, group.minBrokerAddr()));
+            } else {
+                commands.add(TopicDiagnosis.notInService(topic, queues.brokerName()));
             }
         }
         QueueData first = affected.get(0);
@@ -194,7 +202,8 @@ final class QueueChecks {
                 first.writeQueueNums(),
                 first.readQueueNums(),
                 first.brokerName());
-        return new Finding(
-                topic, cause, affected.stream().map(QueueData::brokerName).toList(), commands);
+        return Finding.ofTopic(topic, cause)
+                .affecting(affected.stream().map(QueueData::brokerName).toList())
+                .repairedBy(Repair.all(commands));
     }
 }

@@ -104,7 +104,7 @@ public final class ServerChecks {
                         ? Phrase.of("The certificate in {} expired at {}.", setting, expiry)
                         : Phrase.of("The certificate in {} expires at {}.", setting, expiry);
                 String subject = certificate.getSubjectX500Principal().getName();
-                findings.add(new Finding(setting, cause, List.of(subject), List.of()));
+                findings.add(new Finding(setting, cause).affecting(List.of(subject)));
             }
         });
     }
@@ -123,7 +123,7 @@ public final class ServerChecks {
             // Operators silence findings by their subject, and the memory only determines the default of
             // connectionsMax.
             String subject = allowed.bound() == Bound.OPEN_FILES ? bound : LimitKeys.CONNECTIONS_MAX.name();
-            findings.add(new Finding(subject, cause).advising(Advice.forConnectionLimit(bound), List.of()));
+            findings.add(new Finding(subject, cause).advising(Advice.forConnectionLimit(bound)));
         }
         for (Usage usage : measure(inspection.sources(), inspection.states())) {
             long limit = inspection.config().get(usage.limit()).longValue();
@@ -134,8 +134,8 @@ public final class ServerChecks {
                         usage.used(),
                         limit);
                 String setting = usage.limit().name();
-                Finding finding =
-                        new Finding(setting, cause, usage.user().stream().toList(), List.of());
+                Finding finding = new Finding(setting, cause)
+                        .affecting(usage.user().stream().toList());
                 findings.add(adviseHeap(finding, setting, inspection));
             }
         }
@@ -146,7 +146,7 @@ public final class ServerChecks {
         boolean followsHeap = Stream.of(LimitKeys.ROUTE_TABLES_MAX, LimitKeys.ROUTE_WATCH_MEMORY_MAX)
                 .anyMatch(key ->
                         key.name().equals(setting) && !inspection.config().isSet(key));
-        return followsHeap ? finding.advising(Advice.RAISE_HEAP, List.of()) : finding;
+        return followsHeap ? finding.advising(Advice.RAISE_HEAP) : finding;
     }
 
     private List<Usage> measure(ClusterSources sources, GroupStates states) {

@@ -12,7 +12,7 @@ public final class SimilarTopics {
     private static final int RESULTS_MAX = 5;
 
     /** Limits the number of edit distances that are calculated. */
-    private static final int CANDIDATES_MAX = 1000;
+    static final int CANDIDATES_MAX = 1000;
 
     private SimilarTopics() {}
 
@@ -56,7 +56,7 @@ public final class SimilarTopics {
     }
 
     /** Returns a name in lower case, with one kind of separator. */
-    private static String plain(String name) {
+    static String plain(String name) {
         return name.toLowerCase(Locale.ROOT).replace('_', '-').replace('.', '-');
     }
 
@@ -66,12 +66,12 @@ public final class SimilarTopics {
         }
     }
 
-    private static String withoutNamespace(String topic) {
+    static String withoutNamespace(String topic) {
         return topic.substring(topic.lastIndexOf('%') + 1);
     }
 
     /** Returns whether the texts are equal except for two adjacent characters. Much faster than an edit distance. */
-    private static boolean differsInOnePlace(String first, String second) {
+    static boolean differsInOnePlace(String first, String second) {
         int prefix = 0;
         while (prefix < Math.min(first.length(), second.length()) && first.charAt(prefix) == second.charAt(prefix)) {
             prefix++;

@@ -98,7 +98,7 @@ public final class StandingChecks {
         topicChecks.add(new StandingCheck(CheckName.TOPIC_UNAVAILABLE, TopicChecks::unavailable));
         topicChecks.add(new StandingCheck(CheckName.BROKER_WITHOUT_TOPICS, BrokerWithoutTopicsCheck::inspect));
 
-        add(CheckName.TOPIC_MISSING, new TopicChecks()::missing);
+        add(CheckName.TOPIC_MISSING, new MissingTopicsCheck()::inspect);
         add(CheckName.LOCKED_OUT, LockoutCheck::inspect);
         add(CheckName.TOPICS_SKIPPED, BrokerChecks::skippedTopics);
         add(CheckName.GROUP_WITHOUT_MASTER, BrokerChecks::withoutMaster);

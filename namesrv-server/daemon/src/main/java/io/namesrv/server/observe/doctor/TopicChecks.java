@@ -7,7 +7,6 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.NameSampler;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
@@ -26,11 +25,11 @@ import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,54 +39,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The checks of topics that clients cannot use. */
 final class TopicChecks {
-    /** A search for similar names reads all topics, so each run searches only for a few new names. */
-    private static final int SEARCHES_PER_RUN = 3;
-
     /** What the topics of one finding have in common. */
     private record Cause(Map<String, GroupState> groups, boolean noWrites, boolean noReads) {}
 
     /** The queues of one topic, and the queues that it has lost. */
     private record Rows(List<TopicQueueEntry> queues, List<RemovedQueues> lost) {}
 
-    private final Map<String, List<String>> similar = new HashMap<>();
-
-    /** Finds topics that clients keep querying, here or at a peer, and that do not exist. */
-    void missing(Inspection inspection, Findings findings) {
-        ClusterSources sources = inspection.sources();
-        // The check of unavailable topics reports the topics of lost groups.
-        Set<String> lost = sources.removals().topicsOfAbsentGroups();
-        Map<String, MissingTopic> missing = missingTopics(sources, topic -> !lost.contains(topic), inspection.now());
-        similar.keySet().retainAll(missing.keySet());
-        if (missing.isEmpty()) {
-            return;
-        }
-        TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
-        int searchedMax = similar.size() + SEARCHES_PER_RUN;
-        findings.addAll(List.copyOf(missing.keySet()), topic -> {
-            if (similar.size() < searchedMax) {
-                similar.computeIfAbsent(
-                        topic, name -> SimilarTopics.find(sources.routes().allTopicList(), name));
-            }
-            return describeMissing(Objects.requireNonNull(missing.get(topic)), diagnosis, inspection);
-        });
-    }
-
-    private Finding describeMissing(MissingTopic queried, TopicDiagnosis diagnosis, Inspection inspection) {
-        String topic = queried.topic();
-        List<RemovedQueues> rows = inspection.sources().removals().topics().find(topic);
-        Finding finding = rows.isEmpty()
-                ? ReservedTopics.explain(topic, inspection.states())
-                        .map(verdict -> new Finding(topic, verdict.sentences().get(0))
-                                .advising(Advice.CORRECT_CLIENT, List.of()))
-                        .orElseGet(() -> diagnosis.unknown(
-                                topic, similar.getOrDefault(topic, List.of()), similar.containsKey(topic)))
-                : diagnosis.removed(topic, rows);
-        // Queries can also have failed before the latest removal, when the topic was missing for another reason.
-        Instant since = rows.stream()
-                .map(RemovedQueues::at)
-                .reduce(queried.first(), (first, second) -> first.isAfter(second) ? first : second);
-        return finding.about(topic, finding.phrase(), queried.clients()).startedBy(since);
-    }
+    private TopicChecks() {}
 
     /** Returns the queues of replaced groups that clients still need. The other topics were probably given up with them. */
     static Map<String, List<RemovedQueues>> neededOfReplacedGroups(ClusterSources sources, Instant now) {
@@ -103,8 +61,7 @@ final class TopicChecks {
         return needed;
     }
 
-    private static Map<String, MissingTopic> missingTopics(
-            ClusterSources sources, Predicate<String> filter, Instant now) {
+    static Map<String, MissingTopic> missingTopics(ClusterSources sources, Predicate<String> filter, Instant now) {
         Map<String, MissingTopic> all = new LinkedHashMap<>();
         sources.usage().missingTopics(filter).forEach(local -> all.put(local.topic(), local));
         for (PeerView peer : sources.servers().peers()) {
@@ -124,12 +81,18 @@ final class TopicChecks {
      */
     static void unavailable(Inspection inspection, Findings findings) {
         TopicDiagnosis diagnosis = new TopicDiagnosis(inspection, false);
+        List<Finding> all = new ArrayList<>();
         for (NameSampler<Rows> topics :
                 findCauses(inspection, diagnosis, findings).values()) {
             Rows first = topics.first().values().iterator().next();
-            findings.add(diagnosis.unavailable(topics.names(), first.queues(), first.lost()));
-            findings.countUnavailableTopics(topics.names().total());
+            Finding finding = diagnosis.unavailable(topics.names(), first.queues(), first.lost());
+            findings.countUnavailableTopics(
+                    topics.names().total(), finding.subjects().groups());
+            all.add(finding);
         }
+        // Findings with the same groups and effects are numbered, so each run must add them in the same order.
+        all.sort(Comparator.comparing(finding -> finding.subjects().topics().get(0)));
+        all.forEach(findings::add);
         new LackingMasters(inspection, diagnosis).reportFailures(findings);
     }
 
@@ -208,7 +171,7 @@ final class TopicChecks {
                 diagnosis.lacksReads(rows.queues(), rows.lost()));
         for (String topic : topics) {
             if (!findings.countIfSilenced(topic)) {
-                causes.computeIfAbsent(cause, first -> new NameSampler<>(findings.limitOfAny()))
+                causes.computeIfAbsent(cause, first -> new NameSampler<>(findings.limit()))
                         .add(topic, rows);
             }
         }
@@ -243,7 +206,7 @@ final class TopicChecks {
                         "The order configuration of {} names {}, which is not registered.",
                         topic,
                         outage.get().group());
-                findings.add(OutageChecks.advise(new Finding(topic, cause), outage.get(), inspection));
+                findings.add(OutageChecks.advise(Finding.ofTopic(topic, cause), outage.get(), inspection));
             } else if (!conf.valid() || !missing.isEmpty()) {
                 findings.addAll(
                         List.of(topic), name -> describeOrderConf(name, conf, route, missing, inspection.suggester()));
@@ -267,18 +230,17 @@ final class TopicChecks {
                 : Phrase.of("The order configuration of {} does not have the form name:number;name:number.", topic);
         if (route.isEmpty()) {
             // There is no command, because the only broker of the topic may just be restarting.
-            return new Finding(
-                    topic,
-                    Phrase.of("{} If the topic was deleted, use updateOrderConf -m delete.", cause),
-                    missing,
-                    List.of());
+            return Finding.ofTopic(
+                            topic, Phrase.of("{} If the topic was deleted, use updateOrderConf -m delete.", cause))
+                    .affecting(missing);
         }
         CommandSuggester.Command update = suggester
                 .command(Suggestion.UPDATE_ORDER_CONF)
                 .with("-t", topic)
                 .with("-m", "put");
-        return new Finding(
-                topic, cause, missing, update.with("-v", correct(conf, route)).ifSafe());
+        return Finding.ofTopic(topic, cause)
+                .affecting(missing)
+                .repairedBy(update.with("-v", correct(conf, route)).toRepair(topic));
     }
 
     /**

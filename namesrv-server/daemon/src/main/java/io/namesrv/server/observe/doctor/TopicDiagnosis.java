@@ -16,14 +16,13 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.peer.compare.ComparisonResult;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
@@ -33,9 +32,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,12 +43,6 @@ final class TopicDiagnosis {
 
     /** The time in which one deletion reaches all groups. Earlier removals belong to an earlier placement. */
     private static final Duration DELETION_TIME = Duration.ofMinutes(1);
-
-    /** The number that the requests of release 4.3.0 state. */
-    private static final int VERSION_4_3_0 = 273;
-
-    /** The defaults of {@code mqadmin updateTopic}. */
-    private static final QueueData DEFAULT_QUEUES = new QueueData("", 8, 8, PermName.READ | PermName.WRITE, 0);
 
     /**
      * Why clients cannot use one group of a topic.
@@ -271,10 +262,14 @@ final class TopicDiagnosis {
                 Comparator.comparing((Obstacle obstacle) ->
                                 !expectsWrites(obstacle.queues()) || obstacle.state() == GroupState.IN_SERVICE)
                         .thenComparing(Obstacle::state));
-        Finding finding = Finding.ofSample(
-                        single ? topic : obstacles.stream().map(Obstacle::group).collect(Collectors.joining("+")),
-                        cause,
-                        single ? TruncatedNames.NONE : topics)
+        List<String> names = obstacles.stream().map(Obstacle::group).toList();
+        String object = String.join("+", names);
+        // The same groups can make some topics unwritable, and others unreadable.
+        String id = object + (noWrites ? "#writes" : "") + (lacksReads(queues, lost) ? "#reads" : "");
+        Finding finding = (single
+                        ? Finding.ofTopic(topic, cause)
+                        : new Finding(object, cause).identifiedBy(id).aboutTopics(topics))
+                .aboutGroups(names)
                 .startedBy(Collections.max(obstacles, Comparator.comparing(Obstacle::since))
                         .since());
         if (easiest.state() == GroupState.DRAINED || easiest.state() == GroupState.READ_ONLY) {
@@ -286,19 +281,19 @@ final class TopicDiagnosis {
         }
         Outage outage = states.outageOf(easiest.group()).orElse(null);
         if (outage != null) {
-            finding = finding.about(finding.object(), OutageChecks.withEvidence(cause, outage), finding.affected());
+            finding = finding.withCause(OutageChecks.withEvidence(cause, outage));
             if (!outage.kind().isRemoval() || !OutageChecks.isCertain(outage)) {
                 return OutageChecks.advise(finding, outage, inspection);
             }
         }
-        List<String> commands = single && noWrites && !orderConfs.containsKey(topic)
+        Repair repair = single && noWrites && !orderConfs.containsKey(topic)
                 ? createElsewhere(topic, easiest.cluster(), easiest.queues(), queues)
-                : List.of();
+                : Repair.NONE;
         if (outage != null && !OutageChecks.isSingleFailure(outage, inspection)) {
             return finding.advising(
-                    commands.isEmpty() ? Advice.FOLLOW_OUTAGE : Advice.FOLLOW_OUTAGE_OR_CREATE, commands);
+                    repair.hasCommands() ? Advice.FOLLOW_OUTAGE_OR_CREATE : Advice.FOLLOW_OUTAGE, repair);
         }
-        return finding.advising(commands.isEmpty() ? Advice.START : Advice.START_OR_CREATE, commands);
+        return finding.advising(repair.hasCommands() ? Advice.START_OR_CREATE : Advice.START, repair);
     }
 
     /** Describes a topic that no broker has, from its removals. There must be at least one. */
@@ -312,86 +307,20 @@ final class TopicDiagnosis {
         if (last.reason().isLossOfGroup() && isUnavailable(topic, List.of(), similar)) {
             return unavailable(new TruncatedNames(1, List.of(topic)), List.of(), similar);
         }
-        List<String> commands = similar.stream()
-                .map(RemovedQueues::queues)
-                .flatMap(queues -> create(topic, queues, queues.brokerName()).stream())
-                .toList();
-        Phrase cause = Phrase.of("Clients get no route for {}: {}.", topic, describe(last));
+        Repair repair = Repair.all(
+                similar.stream().map(RemovedQueues::queues).map(queues -> create(topic, queues, queues.brokerName())));
+        Finding finding = Finding.ofTopic(topic, Phrase.of("Clients get no route for {}: {}.", topic, describe(last)));
+        if (last.reason().isLossOfGroup()) {
+            return finding.advising(Advice.START, repair.hasCommands() ? repair : Repair.NONE);
+        }
+        Repair elsewhere =
+                repair.hasCommands() ? Repair.NONE : createElsewhere(topic, last.cluster(), last.queues(), List.of());
         // The removal of a restored topic does not record whether its permission was in doubt.
         boolean inDoubt = last.reason() == RemovalReason.NO_LONGER_REGISTERED
                 && similar.stream().anyMatch(row -> (row.queues().perm() & PermName.WRITE) == 0);
-        if (inDoubt) {
-            cause = Phrase.of("{} It was read-only, but its broker may have declared it writable, so check -p.", cause);
-        }
-        return new Finding(topic, cause)
-                .advising(
-                        last.reason().isLossOfGroup() ? Advice.START : Advice.STOP_CLIENTS_OR_CREATE,
-                        commands.isEmpty() && !last.reason().isLossOfGroup()
-                                ? createElsewhere(topic, last.cluster(), last.queues(), List.of())
-                                : commands);
-    }
-
-    /**
-     * Describes a topic that has never existed, as far as this server knows.
-     *
-     * @param mayCreate false if the caller cannot rule out a mistyped name, or a route that only this server lacks
-     */
-    Finding unknown(String topic, List<String> similar, boolean mayCreate) {
-        Optional<Phrase> illegal = ClientTopicRules.checkName(topic);
-        Phrase text = illegal.isPresent()
-                ? Phrase.of("Clients get no route for {}: {}.", topic, illegal.get())
-                : Phrase.of("Clients get no route for {}: no broker has registered this topic.", topic);
-        if (!similar.isEmpty()) {
-            text = Phrase.of("{} Did you mean {}?", text, similar.get(0));
-        }
-        if (illegal.isPresent()) {
-            return new Finding(topic, text).advising(Advice.CORRECT_CLIENT, List.of());
-        }
-        List<String> absent = Stream.of(
-                        states.outages().stream().map(Outage::group),
-                        sources.removals().brokers().beforeStart().stream().map(LostBroker::name),
-                        states.groups().keySet().stream())
-                .flatMap(groups -> groups)
-                .filter(group -> states.masterOf(group).isEmpty() && !states.hasTopics(group))
-                .distinct()
-                .sorted()
-                .toList();
-        if (!absent.isEmpty()) {
-            text = Phrase.of(
-                    "{} The topic may be on a group whose master is not registered: {}.", text, Phrase.join(absent));
-        }
-        if (absent.stream().map(states::of).anyMatch(GroupState.REJECTED::equals)) {
-            return new Finding(topic, text).advising(Advice.ACCEPT_REGISTRATION, List.of());
-        } else if (states.groups().isEmpty()) {
-            return new Finding(topic, Phrase.of("{} No broker is registered at this name server.", text))
-                    .advising(Advice.CHECK_FIRST, List.of());
-        }
-        if (!similar.isEmpty() || !absent.isEmpty()) {
-            return new Finding(topic, text);
-        }
-        List<String> command = mayCreate ? createInLargestCluster(topic) : List.of();
-        Finding finding = new Finding(topic, autoCreators().isEmpty() ? text : withAutoCreation(text));
-        return command.isEmpty() ? finding : finding.advising(Advice.CREATE_TOPIC, command);
-    }
-
-    private Phrase withAutoCreation(Phrase cause) {
-        Phrase text = Phrase.of("{} The first send can create it.", cause);
-        return sources.connections().connections().stream().anyMatch(client -> client.version() == VERSION_4_3_0)
-                ? Phrase.of("{} Clients of 4.3.0 fail, because they query AUTO_CREATE_TOPIC_KEY instead.", text)
-                : text;
-    }
-
-    /** Returns no command if only this server may lack the topic, because the command would overwrite its settings. */
-    private List<String> createInLargestCluster(String topic) {
-        if (TopicKind.of(topic) != TopicKind.NORMAL
-                || !sources.anomalies().skippedTopics().isEmpty()
-                || !sources.servers().comparisons().latest().stream().allMatch(ComparisonResult::equal)) {
-            return List.of();
-        }
-        ClusterBalance cluster = Collections.max(
-                ClusterBalance.allOf(inspection.layout()),
-                Comparator.comparing(other -> other.groups().size()));
-        return cluster.createOnAllGroups(inspection.suggester().updateTopic(topic, DEFAULT_QUEUES), Set.of());
+        return finding.advising(
+                inDoubt ? Advice.STOP_CLIENTS_OR_CREATE_READ_ONLY : Advice.STOP_CLIENTS_OR_CREATE,
+                elsewhere.hasCommands() ? elsewhere : repair);
     }
 
     /** Returns the groups that create a topic when a producer sends to it. */
@@ -419,27 +348,33 @@ final class TopicDiagnosis {
     }
 
     /** Returns the command that creates a topic on one more group of a cluster. */
-    private List<String> createElsewhere(String topic, String cluster, QueueData model, List<TopicQueueEntry> present) {
+    private Repair createElsewhere(String topic, String cluster, QueueData model, List<TopicQueueEntry> present) {
         return states.groups().values().stream()
                 .filter(group -> group.cluster().equals(cluster))
                 .map(BrokerData::brokerName)
                 .filter(group ->
                         present.stream().noneMatch(entry -> entry.brokerName().equals(group)))
                 .filter(group -> !states.isDedicatedToTraces(group))
-                .flatMap(group -> create(topic, model, group).stream())
-                .limit(1)
-                .toList();
+                .map(group -> create(topic, model, group))
+                .filter(Repair::hasCommands)
+                .findFirst()
+                .orElse(Repair.NONE);
     }
 
     /** Only a group in service gets a command, because a change of its topics can end a drain. Brokers reject system topics. */
-    List<String> create(String topic, QueueData queues, String group) {
+    Repair create(String topic, QueueData queues, String group) {
         if (sources.routes().isStatic(topic) || sources.removals().topics().wasStatic(topic)) {
-            return List.of(); // updateTopic would create a plain topic of this name
+            return Repair.omitting(Phrase.of("No command for {}: updateTopic cannot create a static topic.", topic));
+        } else if (TopicKind.of(topic, name -> name.equals(queues.brokerName())) != TopicKind.NORMAL) {
+            return Repair.omitting(Phrase.of("No command for {}: only a broker can create this topic.", topic));
         }
         return states.masterOf(group)
                 .filter(master -> states.of(group) == GroupState.IN_SERVICE)
-                .filter(master -> TopicKind.of(topic, name -> name.equals(queues.brokerName())) == TopicKind.NORMAL)
                 .map(master -> inspection.suggester().updateTopic(topic, queues, master))
-                .orElse(List.of());
+                .orElseGet(() -> notInService(topic, group));
+    }
+
+    static Repair notInService(String topic, String group) {
+        return Repair.omitting(Phrase.of("No command for {} on {}: the group is not in service.", topic, group));
     }
 }

@@ -3,13 +3,11 @@ package io.namesrv.server.observe.doctor;
 import static io.namesrv.server.config.CheckName.BROKER_LATE;
 import static io.namesrv.server.config.CheckName.BROKER_SILENT;
 
-import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.remoting.UserText;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.Phrase;
@@ -33,13 +31,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,30 +87,21 @@ final class TopicVerdicts {
                 .flatMap(result -> result.findings().stream())
                 .filter(finding -> finding.object().equals(AddressViewsLoader.SOURCE_NAME))
                 .toList();
-        Set<String> brokers = new HashSet<>();
-        for (TopicQueueEntry entry : queues) {
-            BrokerData group = inspection.states().groups().get(entry.brokerName());
-            if (group != null) {
-                brokers.addAll(List.of(group.brokerName(), UserText.strip(group.cluster())));
-                group.brokerAddrs()
-                        .forEach((id, address) -> brokers.addAll(List.of(group.brokerName() + "/" + id, address)));
-            }
-        }
+        Set<String> groups = queues.stream().map(TopicQueueEntry::brokerName).collect(Collectors.toSet());
         results.forEach((check, result) -> result.findings().stream()
                 .flatMap(finding -> check == CheckName.BROKER_WITHOUT_TOPICS
                         ? BrokerWithoutTopicsCheck.forTopic(topic, finding, inspection)
-                        : Stream.of(finding).filter(candidate -> isRelated(check, candidate, brokers)))
+                        : Stream.of(finding).filter(candidate -> isRelated(check, candidate, groups)))
                 .forEach(finding -> related.computeIfAbsent(check, first -> new ArrayList<>())
                         .add(finding)));
     }
 
-    private boolean isRelated(CheckName check, Finding finding, Set<String> brokers) {
-        if (finding.hasType(Advice.CORRECT_CLUSTER)) {
+    private boolean isRelated(CheckName check, Finding finding, Set<String> groups) {
+        if (finding.hasAdvice(Advice.CORRECT_CLUSTER)) {
             return false; // no request for a topic depends on the cluster of a slave
         }
         if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
-            return brokers.contains(finding.object())
-                    || !Collections.disjoint(finding.affected(), brokers)
+            return !Collections.disjoint(finding.subjects().groups(), groups)
                     || (queues.isEmpty() && lost.isEmpty() && MISSING_ROUTES.contains(check));
         }
         return StandingChecks.OF_ONE_TOPIC.containsKey(check);
@@ -133,7 +122,7 @@ final class TopicVerdicts {
         }
         Finding reload = viewReloads.get(0);
         Phrase cause = Phrase.of("{} This result uses the last version of the file that took effect.", reload.phrase());
-        return withWarning(verdict, List.of(cause), reload.advice());
+        return withWarning(verdict, List.of(cause), reload.repair().advice());
     }
 
     private Verdict judgeFor(Optional<TopicRouteData> route, @Nullable InetAddress client) {
@@ -145,7 +134,7 @@ final class TopicVerdicts {
         relateLockouts(lockout -> lockout.host().equals(host));
         if (!AddressAllowlists.from(inspection.config()).allowsQueries(client)) {
             Phrase cause = Phrase.of("A client at {} gets no routes: its address is not in clientAllowCidrs.", host);
-            return failure(Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS, List.of()));
+            return failure(Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS));
         }
         return judge(route);
     }
@@ -156,7 +145,7 @@ final class TopicVerdicts {
             List<Finding> reported =
                     related.computeIfAbsent(CheckName.BROKER_ADDRESS_UNUSABLE, first -> new ArrayList<>());
             Predicate<Finding> isSameBroker = other -> other.object().equals(finding.object());
-            if (finding.hasType(Advice.CORRECT_VIEW_RULE)) {
+            if (finding.hasAdvice(Advice.CORRECT_VIEW_RULE)) {
                 // The rule replaces the registered address, so advice about that address does not help.
                 reported.removeIf(isSameBroker);
             }
@@ -174,13 +163,15 @@ final class TopicVerdicts {
         }
         List<Phrase> causes =
                 lockouts.stream().limit(LOCKOUTS_MAX).map(Finding::phrase).toList();
-        return withWarning(verdict, causes, lockouts.get(0).advice());
+        return withWarning(verdict, causes, lockouts.get(0).repair().advice());
     }
 
     private static Verdict withWarning(Verdict verdict, List<Phrase> causes, String advice) {
         List<Phrase> sentences = new ArrayList<>(verdict.sentences());
-        sentences.addAll(causes);
-        sentences.add(Phrase.ofAdvice(advice));
+        List<Phrase> warning = new ArrayList<>(causes);
+        warning.add(Phrase.ofAdvice(advice));
+        // The commands follow the last sentence, which must stay their own advice.
+        sentences.addAll(verdict.commands().isEmpty() ? sentences.size() : 1, warning);
         String severity =
                 verdict.severity().filter(Severity.ERROR.label()::equals).orElse(Severity.WARNING.label());
         return new Verdict(
@@ -273,7 +264,9 @@ final class TopicVerdicts {
         }
         List<String> similar = SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
-        Finding cause = diagnosis.unknown(topic, similar, related.isEmpty()).orAdvising(usualAdvice);
+        Finding cause = new UnknownTopics(inspection, diagnosis)
+                .describe(topic, similar, related.isEmpty())
+                .orAdvising(usualAdvice);
         if (ClientTopicRules.checkName(topic).isPresent()) {
             return failure(Severity.ERROR, cause).forUnknownTopic(similar, Optional.empty());
         }
@@ -285,7 +278,12 @@ final class TopicVerdicts {
     private Verdict failure(Severity severity, Finding cause) {
         List<Phrase> sentences = sentences(cause.phrase(), Optional.of(cause));
         return new Verdict(
-                false, Optional.of(severity.label()), sentences, List.of(), cause.commands(), Optional.empty());
+                false,
+                Optional.of(severity.label()),
+                sentences,
+                List.of(),
+                cause.repair().commands(),
+                Optional.empty());
     }
 
     private List<Phrase> sentences(Phrase first, Optional<Finding> advising) {
@@ -296,7 +294,11 @@ final class TopicVerdicts {
                 .flatMap(List::stream)
                 .limit(FINDINGS_MAX)
                 .forEach(finding -> sentences.add(finding.phrase()));
-        advising.ifPresent(finding -> sentences.add(Phrase.ofAdvice(finding.advice())));
+        advising.map(Finding::repair).ifPresent(repair -> {
+            sentences.addAll(repair.firstSteps());
+            sentences.add(Phrase.ofAdvice(repair.advice()));
+            repair.omissions().stream().limit(FINDINGS_MAX).forEach(sentences::add);
+        });
         return sentences;
     }
 
@@ -313,16 +315,13 @@ final class TopicVerdicts {
         List<Phrase> unread = readable ? QueueChecks.describeUnreadMessages(topic, visible) : List.of();
         boolean mayFail = !Collections.disjoint(related.keySet(), FAILURES)
                 || visible.stream().anyMatch(entry -> diagnosis.isLacking(entry) && diagnosis.isWritable(topic, entry));
-        Phrase summary = (ok || writers.isEmpty()) && !mayFail
-                ? internal.or(() -> unread.stream().findFirst()).orElseGet(() -> summary(!writers.isEmpty(), readable))
-                : Phrase.of("Clients get a route for {}, but their requests can fail.", topic);
-        if (ok && related.containsKey(CheckName.LOCKED_OUT)) {
-            summary = Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic);
-            ok = false;
-        }
-        Optional<Finding> worst =
-                related.values().stream().flatMap(List::stream).findFirst();
-        List<Phrase> sentences = sentences(summary, worst);
+        Headline headline = headline(ok, mayFail, !writers.isEmpty(), readable, visible);
+        ok &= !related.containsKey(CheckName.LOCKED_OUT);
+        Optional<Finding> worst = related.keySet().stream()
+                .filter(headline.causes()::contains)
+                .flatMap(check -> related.getOrDefault(check, List.of()).stream())
+                .findFirst();
+        List<Phrase> sentences = sentences(headline.sentence(), worst);
         List<Obstacle> obstacles = diagnosis.obstacles(topic, visible, lost).stream()
                 .filter(obstacle -> diagnosis.expectsWrites(obstacle.queues()))
                 .toList();
@@ -357,9 +356,36 @@ final class TopicVerdicts {
         } else if (writers.isEmpty() || !readable || !obstacles.isEmpty() || internal.isPresent()) {
             severities.add(Severity.INFO);
         }
-        List<String> commands = worst.map(Finding::commands).orElse(List.of());
+        List<String> commands =
+                worst.map(finding -> finding.repair().commands()).orElse(List.of());
         Optional<String> severity = severities.stream().findFirst().map(Severity::label);
         return new Verdict(ok, severity, sentences, List.of(), commands, Optional.empty());
+    }
+
+    /** The first sentence of a verdict, and the checks whose repair can end the problem that it states. */
+    private record Headline(Phrase sentence, Set<CheckName> causes) {}
+
+    private Headline headline(
+            boolean ok, boolean mayFail, boolean writable, boolean readable, List<TopicQueueEntry> visible) {
+        List<Phrase> unread = readable ? QueueChecks.describeUnreadMessages(topic, visible) : List.of();
+        if (ok && related.containsKey(CheckName.LOCKED_OUT)) {
+            return new Headline(
+                    Phrase.of("{} has a route, but clients that this name server rejects do not get it.", topic),
+                    Set.of(CheckName.LOCKED_OUT));
+        } else if (mayFail || (!ok && writable)) {
+            Set<CheckName> causes = EnumSet.of(CheckName.ORDER_CONF_BROKEN, CheckName.MASTER_LACKS_TOPICS);
+            causes.addAll(FAILURES);
+            return new Headline(Phrase.of("Clients get a route for {}, but their requests can fail.", topic), causes);
+        } else if (internal.isPresent()) {
+            return new Headline(internal.get(), Set.of());
+        } else if (!unread.isEmpty()) {
+            boolean writeOnly = visible.stream().map(TopicQueueEntry::declared).anyMatch(QueueChecks::isWriteOnly);
+            return new Headline(unread.get(0), writeOnly ? Set.of() : Set.of(CheckName.WRITE_QUEUES_EXCEED_READ));
+        }
+        // A sentence that states no problem can be followed by the repair of any finding.
+        return new Headline(
+                summary(writable, readable),
+                writable && readable ? related.keySet() : Set.of(CheckName.MASTER_LACKS_TOPICS));
     }
 
     /** Returns whether the route still sends producers to a group that accepts no messages. */

@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -21,9 +22,9 @@ import java.util.stream.Collectors;
  *
  * @param routed the number of these masters to which producers are still routed
  * @param irreplaceable the number of routed masters whose group is the last of a topic
- * @param commands the one drain that moves producers to working groups; empty if no drain is safe and useful
+ * @param repair the one drain that moves producers to working groups; without a command if no drain is safe and useful
  */
-record UnresponsiveMasters(int total, int routed, long irreplaceable, List<String> commands) {
+record UnresponsiveMasters(int total, int routed, long irreplaceable, Repair repair) {
 
     static UnresponsiveMasters of(List<Outage> outages, GroupStates states, CommandSuggester suggester) {
         List<Outage> masters = outages.stream()
@@ -43,7 +44,7 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
                 masters.size(),
                 routed.size(),
                 routed.stream().filter(states::isLastWriter).count(),
-                mayDrain ? drain(groups, states, suggester) : List.of());
+                mayDrain ? drain(groups, states, suggester) : Repair.NONE);
     }
 
     private static Set<String> groupsOf(List<Outage> masters, Predicate<Outage> condition) {
@@ -51,20 +52,24 @@ record UnresponsiveMasters(int total, int routed, long irreplaceable, List<Strin
     }
 
     /** Names a zone only if it selects exactly these groups. */
-    private static List<String> drain(List<String> groups, GroupStates states, CommandSuggester suggester) {
+    private static Repair drain(List<String> groups, GroupStates states, CommandSuggester suggester) {
         String zone = Objects.requireNonNull(states.groups().get(groups.get(0))).zoneName();
         List<String> ofZone = states.groups().values().stream()
                 .filter(group -> group.hasMaster() && ZoneNames.isSame(group.zoneName(), zone))
                 .map(BrokerData::brokerName)
                 .toList();
-        List<String> byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : List.of();
-        return byZone.isEmpty() ? suggester.drain(Suggestion.DRAIN, groups.toArray(String[]::new)) : byZone;
+        Repair byZone = ofZone.equals(groups) ? suggester.drainZone(zone) : Repair.NONE;
+        return byZone.hasCommands() ? byZone : suggester.drain(Suggestion.DRAIN, groups.toArray(String[]::new));
+    }
+
+    List<String> commands() {
+        return repair.commands();
     }
 
     /** Appends what the command does, and which groups it omits. */
     Phrase addAdvice(Phrase advice) {
-        Phrase text = commands.isEmpty()
-                ? advice
+        Phrase text = !repair.hasCommands()
+                ? repair.omissions().stream().reduce(advice, (first, second) -> Phrase.of("{} {}", first, second))
                 : Phrase.of(
                         "{} The command moves producers to the other groups, which changes the queue of a message key.",
                         advice);

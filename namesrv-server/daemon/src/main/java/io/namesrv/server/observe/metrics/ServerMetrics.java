@@ -145,8 +145,10 @@ public final class ServerMetrics {
                                         withNames ? problem.object() : "",
                                         withNames ? problem.cause().text() : "",
                                         problem.meaning(),
-                                        problem.advice(),
-                                        withNames ? joinCommands(problem.commands()) : "",
+                                        problem.repair().advice(),
+                                        withNames
+                                                ? joinCommands(problem.repair().commands())
+                                                : "",
                                         inspector.isExempt(problem) ? "true" : ""),
                                 problem -> (double) problem.since().getEpochSecond(),
                                 Math::min)));

@@ -283,6 +283,12 @@ public final class TopicUsage implements ConnectionListener {
                                 .toList()));
     }
 
+    /** Returns whether a connected client has queried more names without a route than are recorded for it. */
+    public boolean hasDroppedMisses() {
+        return connections.stream()
+                .anyMatch(usage -> usage.user() != null && !usage.isClosed() && usage.hasDroppedMisses());
+    }
+
     /** Returns the clients that have queried a topic and are connected, or were in the last ten minutes. */
     public Clients clients(String topic) {
         long key = QueryTable.key(topic);

@@ -61,12 +61,12 @@ export function check(page) {
 
 /** All names that one finding affects. */
 export function finding(page) {
-  const [name = '', object = ''] = page.names;
-  const path = () => `checks/${encodeURIComponent(name)}/affected?${page.listQuery({object})}`;
+  const [name = '', id = ''] = page.names;
+  const path = () => `checks/${encodeURIComponent(name)}/affected?${page.listQuery({id})}`;
   page.show({list: {path, seconds: CHECK_SECONDS}}, ({list: {items, total, finding}}) => [
     checkTitle(name),
     skipReasonOf(name) && h.p(skipReason(skipReasonOf(name))),
-    h.p(finding ? phrase(finding.phrase) : t`The check does not report ${object}.`),
+    h.p(finding ? phrase(finding.phrase) : t`The check does not report ${id}.`),
     h.p(h.a({href: url('check', name)}, t`What to do`)),
     finding && [h.h2(withSize(t`Affected`, total)), page.withPager(nameList(items, affectedLink(name)), total)],
   ]);

@@ -81,10 +81,11 @@ export const CHINESE_API = {
   'no broker with this name is registered': '没有以该名称注册的 Broker',
   'no check has this name': '没有这个巡检项',
   'no lost broker matches {}': '没有与 {0} 匹配的失联 Broker',
+  'id or object is required': '必须指定 id 或 object',
+  'no repair has this name': '没有此名称的修复',
   'no lost broker matches {}; the others are dismissed': '没有与 {0} 匹配的失联 Broker；其余的已忽略',
   'no route for this topic': '该主题没有路由',
   'not found': '未找到',
-  'object is required': '必须指定 object 参数',
   'only normal topics can be listed as unused, because brokers use the other kinds without querying their routes':
     '只有普通主题可以列为未使用，因为 Broker 使用其他类型的主题时不查询路由',
   'rejected with code {}': '被拒绝，响应码 {0}',

@@ -100,8 +100,6 @@ export const CHINESE_DIAGNOSES = {
     '客户端只能依靠其他组或自动创建，且无法从该 Master 读取这些主题此前的消息。',
   '{} Sends to {} fail if the broker does not create topics automatically.':
     '{0}如果 Broker 不会自动创建主题，发往 {1} 的消息就会失败。',
-  '{} It was read-only, but its broker may have declared it writable, so check -p.':
-    '{0}它此前是只读的，但 Broker 声明的权限可能是可写，请核对 -p。',
   'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Correct the name in the client. Do not create a topic with this name.': '更正客户端中的名称。不要创建同名主题。',
@@ -193,6 +191,27 @@ export const CHINESE_DIAGNOSES = {
   'Only the producers of some name servers send to the group.': '只有部分 NameServer 的生产者会向该组发送消息。',
   'Drain the group at all name servers, or undo the drain at all of them. The command repeats the latest change. If that is unknown, it follows the majority.':
     '请在所有 NameServer 上摘流该组，或在所有 NameServer 上撤销摘流。该命令重复最近的一次变更；如果无法确定，则以多数节点为准。',
+  'If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. Otherwise, create it again, and add attributes such as message.type with -a. The topic was read-only, but its broker may have declared it writable, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果是有意删除，请重启仍在查询该主题的客户端，例如 rocketmq-exporter。否则请重新创建，并用 -a 指定 message.type 等属性。该主题此前为只读，但其 Broker 声明的可能是可写，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'No command for {}. {}': '没有针对 {0} 的命令。{1}',
+  'No command for {}: a command line cannot pass the value {} unchanged.':
+    '没有针对 {0} 的命令：命令行无法原样传递值 {1}。',
+  'No command for {}: it has no master.': '没有针对 {0} 的命令：该组没有 Master。',
+  'No command for {}: updateTopic cannot create a static topic.': '没有针对 {0} 的命令：updateTopic 无法创建静态主题。',
+  'No command for {}: only a broker can create this topic.': '没有针对 {0} 的命令：该主题只能由 Broker 自己创建。',
+  'No command for {} on {}: the group is not in service.': '没有针对 {1} 上的 {0} 的命令：该组未在正常服务。',
+  'No command creates a topic while this name server skips topics or differs from its peers, because the topic may exist.':
+    '本节点跳过了部分主题或与对等节点不一致时，主题可能已经存在，因此不给出创建主题的命令。',
+  'No command creates a topic while no group is in service.': '没有正常服务的 Broker 组，因此不给出创建主题的命令。',
+  'A client has queried more missing topics than this name server records for one connection. Repeat the repair until the check passes.':
+    '某个客户端查询的不存在的主题超过了本节点为单个连接记录的数量。请重复修复，直到该巡检项通过。',
+  'Use a recent mqadmin, because its script in 4.7.0 and earlier splits a value at blanks.':
+    '请使用较新的 mqadmin，因为 4.7.0 及更早版本的脚本会在空格处拆分参数值。',
+  'The check could not inspect everything: {}.': '该巡检项未能检查全部对象：{0}。',
+  'This script combines several repairs. Select one with --repair NAME.':
+    '此脚本包含多种修复。可用 --repair NAME 选择其中一种。',
+  'Repair {}, for {}: {}': '修复 {0}，针对 {1}：{2}',
+  'Other findings of this check need the repair {}.': '该巡检项的其他问题需要修复 {0}。',
   'Clients and brokers get different values from different name servers.':
     '客户端和 Broker 从不同的 NameServer 得到不同的值。',
   'The command repeats the latest change at all name servers. If that is unknown, it sets the most frequent value. If there is no command, run mqadmin updateKvConfig with the right value.':

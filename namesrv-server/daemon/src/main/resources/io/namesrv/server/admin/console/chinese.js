@@ -252,6 +252,8 @@ export const CHINESE = {
     '已断开的连接最多保留 10 分钟。不记录 Broker 和运维工具的查询。',
 
   // connections
+  'Do first': '首先',
+  'Note': '说明',
   'Client': '客户端',
   'Admin tool': '运维工具',
   'Unknown': '未知',

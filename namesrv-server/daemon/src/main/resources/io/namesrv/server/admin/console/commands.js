@@ -1,5 +1,5 @@
 // Draws the commands of a repair. A response has only the first commands of a long one, so this module loads the others.
-import {getAll} from './api.js';
+import {get} from './api.js';
 import {announce, button, copy, copyable, count, escaped, h} from './dom.js';
 import {t} from './language.js';
 
@@ -7,7 +7,10 @@ import {t} from './language.js';
 const LINES_MAX = 5;
 
 /** A server that does not know its own name uses the loopback address, which is another server on this machine. */
-const script = lines => lines.join('\n').replace(/(?<= -n '?)127\.0\.0\.1:/g, `${location.hostname}:`);
+const addressed = line =>
+  line.replace(/^((?:'[^']*'|\\'|[^'\\])*? -n '?)127\.0\.0\.1:/, (_, start) => `${start}${location.hostname}:`);
+
+const script = lines => lines.map(addressed).join('\n');
 
 export const commandBlock = (lines, object) =>
   lines.length > 0 &&
@@ -15,15 +18,25 @@ export const commandBlock = (lines, object) =>
 
 const commandsOf = findings => [...new Set(findings.flatMap(finding => finding.commands))];
 
-/** Returns all commands of a check, or of only these findings of it. */
-async function loadCommands(name, findings) {
-  const load = async params => (await getAll(`checks/${name}/commands?${new URLSearchParams(params)}`)).items;
-  if (!findings) return [...new Set(await load({}))];
-  const complete = [];
-  for (const {object, commands, moreCommands} of findings) {
-    complete.push({commands: moreCommands ? await load({object}) : commands});
+/** Translates a comment. The server has escaped and quoted its names. */
+const textOf = ({text, pattern, values}) => (pattern ? t(pattern.split('{}'), ...values.map(textOf)) : text);
+
+/** Returns the commands of one repair of a check, and the comments that precede them. `ids` selects some findings. */
+async function loadScript(name, repair, ids) {
+  const pages = [];
+  for (const selection of ids?.map(id => ({id})) ?? [{}]) {
+    let position = {};
+    do {
+      const query = new URLSearchParams({repair, unlimited: true, ...selection, ...position});
+      pages.push(await get(`checks/${name}/commands?${query}`));
+      position = {cursor: pages.at(-1).next};
+    } while (position.cursor);
   }
-  return commandsOf(complete);
+  const sentences = [...pages.flatMap(page => page.warnings), ...pages.flatMap(page => page.omissions)];
+  return {
+    comments: [...new Set(sentences.map(sentence => `# ${textOf(sentence)}`))],
+    commands: [...new Set(pages.flatMap(page => page.items))],
+  };
 }
 
 function download(text, name) {
@@ -34,11 +47,11 @@ function download(text, name) {
 }
 
 /** Loads a complete repair, passes it to `deliver`, and reports the outcome. */
-async function deliverAll(name, findings, deliver, report) {
+async function deliverAll(name, load, deliver, report) {
   announce(t`Loading…`, Infinity);
-  const commands = await loadCommands(name, findings).catch(() => null);
+  const {comments, commands} = await load().catch(() => ({}));
   if (!commands) return announce(t`The commands could not be loaded. Nothing was copied or saved.`);
-  const delivered = await deliver(`${script(commands)}\n`, name);
+  const delivered = await deliver(`${[...comments, script(commands)].join('\n')}\n`, name);
   announce(
     delivered
       ? report(count(commands.length, 'command'))
@@ -47,16 +60,18 @@ async function deliverAll(name, findings, deliver, report) {
 }
 
 /**
- * Draws the commands of some findings of a check. `hasOthers` is true if the check has findings that the page omits. A
- * partial block starts with a comment, so that its copy is marked as incomplete too.
+ * Draws the commands of some findings of a check that have the same repair. `hasOthers` is true if the check has findings
+ * that the page omits. A partial block starts with a comment, so that its copy is marked as incomplete too.
  */
 export function repairBlock(name, findings, hasOthers) {
   const commands = commandsOf(findings);
-  const [{object}] = findings;
-  const isPartial = commands.length > 0 && (hasOthers || findings.some(finding => finding.moreCommands));
-  if (!isPartial) return commandBlock(commands, object);
-  const comment = t`# Incomplete. For all commands, run mqnamesrv doctor --commands ${name}`;
-  const action = (deliver, report) => () => deliverAll(name, hasOthers ? null : findings, deliver, report);
+  const [{object, repair}] = findings;
+  const isPartial = hasOthers || findings.some(({moreCommands, omissions}) => moreCommands || omissions.length > 0);
+  if (!isPartial || commands.length === 0) return commandBlock(commands, object);
+  const selection = repair === 'usual' ? name : [name, '--repair', repair].join(' ');
+  const comment = t`# Incomplete. For all commands, run mqnamesrv doctor --commands ${selection}`;
+  const load = () => loadScript(name, repair, hasOthers ? null : findings.map(({id}) => id));
+  const action = (deliver, report) => () => deliverAll(name, load, deliver, report);
   return [
     commandBlock([comment, ...commands], object),
     h.p(

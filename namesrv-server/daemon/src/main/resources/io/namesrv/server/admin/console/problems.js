@@ -174,13 +174,12 @@ export const card = (severity, key, ...content) =>
 /** Returns the group of a broker that is named `GROUP` or `GROUP/ID`. */
 export const groupOf = object => object.replace(/\/-?\d+$/, '');
 
-/** Returns the cause of a finding, in which the name of its object is a link. */
-function cause(check, {object, affected, phrase: sentence}) {
+/** Returns the cause of a finding, in which its topic and its groups are links. */
+function cause({object, groups, topics, phrase: sentence}) {
   const link = text => {
-    // The object of several unavailable topics is their group.
-    if (check.name === 'topic_unavailable' && affected.length > 0) return text === object && brokerLink(text);
-    if (pageOf(check) === 'topics') return text === object && topicLink(text);
-    return pageOf(check) === 'brokers' && groupOf(text) === groupOf(object) && brokerLink(groupOf(text), text);
+    if (text === object && topics.includes(text)) return topicLink(text);
+    const group = groups.find(name => text === name || (text === object && groups.length === 1));
+    return group !== undefined && brokerLink(group, text);
   };
   return phrase(sentence, link);
 }
@@ -191,12 +190,12 @@ export const affectedLink = check => name => {
   return check === 'topic_missing' && !name.includes(' ') ? clientLink(name) : unbroken(clause(name));
 };
 
-function affectedNames(check, {object, affected, affectedOmitted, phrase: {values}}) {
+function affectedNames(check, {id, object, affected, affectedOmitted, phrase: {values}}) {
   if (affected.every(name => values.some(({text}) => text === name))) return null;
   const shown = affected.slice(0, DETAILS_MAX);
   const others = affected.length + affectedOmitted - shown.length;
   // A finding has only the first clients of a missing topic. The page of the topic has all.
-  const href = check.name === 'topic_missing' ? url('topic', object) : url('finding', check.name, object);
+  const href = check.name === 'topic_missing' ? url('topic', object) : url('finding', check.name, id);
   return hint(t`Affected: ${list(shown.map(affectedLink(check.name)))}`, others > 0 && [' · ', moreLink(href, others)]);
 }
 
@@ -211,13 +210,20 @@ const dismissal = broker =>
 
 const findingItem = (check, finding) =>
   h.li(
-    {class: 'finding', 'data-key': finding.object},
-    h.p(cause(check, finding), ' ', finding.since && h.small({class: 'nowrap'}, t`since ${time(finding.since)}`)),
+    {class: 'finding', 'data-key': finding.id},
+    h.p(cause(finding), ' ', finding.since && h.small({class: 'nowrap'}, t`since ${time(finding.since)}`)),
     affectedNames(check, finding),
     check.name === 'broker_lost' && dismissal(finding.object),
   );
 
 const translated = text => translate(text) ?? text;
+
+/** Draws the distinct sentences of one part of the repairs of some findings. The complete script has all of them. */
+function repairRow(title, findings, part, max = Infinity) {
+  const sentences = new Map(findings.flatMap(finding => finding[part]).map(sentence => [sentence.text, sentence]));
+  const shown = [...sentences.values()].slice(0, max);
+  return shown.length > 0 && [h.dt(title), h.dd(shown.map(sentence => h.div(phrase(sentence))))];
+}
 
 /** Draws findings that have the same advice, of which only the first `max` are shown, with their commands. */
 function adviceParts(check, findings, max, heading) {
@@ -229,7 +235,13 @@ function adviceParts(check, findings, max, heading) {
       h.ul(findings.slice(0, max).map(finding => findingItem(check, finding))),
       hidden > 0 && h.p(h.a({href: url('check', check.name)}, t`All findings`)),
     ),
-    h.dl(heading && [h.dt(t`Effect`), h.dd(translated(check.meaning))], h.dt(t`Action`), h.dd(translated(advice))),
+    h.dl(
+      heading && [h.dt(t`Effect`), h.dd(translated(check.meaning))],
+      repairRow(t`Do first`, findings, 'firstSteps'),
+      h.dt(t`Action`),
+      h.dd(translated(advice)),
+      repairRow(t`Note`, findings, 'omissions', FINDINGS_MAX),
+    ),
     repairBlock(check.name, findings, check.total > check.findings.length),
   ];
 }
@@ -261,7 +273,7 @@ const problemLine = check =>
     h.p(
       severityBadge(check.severity),
       ' ',
-      cause(check, check.findings[0]),
+      cause(check.findings[0]),
       ' ',
       h.a({href: url('check', check.name)}, t`What to do`),
       check.total > 1 && [' · ', moreLink(url('check', check.name), check.total - 1)],
@@ -315,8 +327,7 @@ function topicsLine(title, names, total, href) {
 function unavailableTopicsLine() {
   const check = problems().find(({name}) => name === 'topic_unavailable');
   if (!check) return null;
-  // A finding is about one topic, or about the groups of its affected topics.
-  const names = new Set(check.findings.flatMap(({object, affected}) => (affected.length > 0 ? affected : [object])));
+  const names = new Set(check.findings.flatMap(({topics}) => topics));
   return topicsLine(checkTitle(check.name), [...names], check.unavailableTopics, url('check', check.name));
 }
 

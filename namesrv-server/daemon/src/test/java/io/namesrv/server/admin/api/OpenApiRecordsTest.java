@@ -12,6 +12,7 @@ import io.namesrv.server.config.ConfigFormatter.SettingInfo;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.observe.doctor.finding.Script;
 import io.namesrv.server.observe.doctor.source.KnownServers;
 import io.namesrv.server.observe.status.StatusReport;
 import io.namesrv.server.peer.repair.SyncReport;
@@ -43,7 +44,7 @@ class OpenApiRecordsTest {
             entry("/api/v1/checks", CheckReport.class),
             entry("/api/v1/checks/{check}", CheckEndpoints.FindingPage.class),
             entry("/api/v1/checks/{check}/affected", CheckEndpoints.AffectedPage.class),
-            entry("/api/v1/checks/{check}/commands", CheckEndpoints.CommandPage.class),
+            entry("/api/v1/checks/{check}/commands", Script.class),
             entry("/api/v1/clients", ConnectionEndpoints.ClientPage.class),
             entry("/api/v1/clients/{address}/topics", ClientTopicsEndpoint.TopicPage.class),
             entry("/api/v1/clusters", generic("clusters")),

@@ -68,7 +68,7 @@ class BrokerChecksTest {
                 new AddressChecks(connections, new AddressViews()).find(List.of(broker(address, 120_000)), MQADMIN);
 
         assertThat(findings.stream()
-                        .map(finding -> finding.cause() + " " + finding.commands())
+                        .map(finding -> finding.cause() + " " + finding.repair().commands())
                         .collect(Collectors.joining()))
                 .isEqualTo(expected);
     }
@@ -91,9 +91,9 @@ class BrokerChecksTest {
                 .get(0)
                 .orAdvising(usual);
 
-        assertThat(finding.advice()).isEqualTo(expected == null ? usual : expected.text());
-        assertThat(finding.advice().contains("command"))
-                .isEqualTo(!finding.commands().isEmpty());
+        assertThat(finding.repair().advice()).isEqualTo(expected == null ? usual : expected.text());
+        assertThat(finding.repair().advice().contains("command"))
+                .isEqualTo(!finding.repair().commands().isEmpty());
     }
 
     @ParameterizedTest

@@ -4,15 +4,15 @@ import static io.namesrv.server.cli.output.Column.left;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
-import io.namesrv.server.admin.api.CheckEndpoints.CommandPage;
 import io.namesrv.server.cli.output.AnsiStyle;
 import io.namesrv.server.cli.output.ProblemPrinter;
 import io.namesrv.server.cli.output.StyledText;
 import io.namesrv.server.cli.output.Table;
-import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
+import io.namesrv.server.observe.doctor.finding.Script;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,14 +23,26 @@ import picocli.CommandLine.Option;
 /** The command {@code doctor}: shows the findings of the standing checks, and the commands that fix them. */
 public final class DoctorCommand extends AdminCommand {
 
+    /** About ten million commands. Protects against a server whose list never ends. */
+    private static final int PAGES_MAX = 200;
+
     @Option(
             names = "--commands",
             paramLabel = "CHECK",
-            description = "print only the commands that repair the findings of this check, and all of them")
+            description = "print only a script that repairs all findings of this check")
     private Optional<String> commandsOf = Optional.empty();
+
+    @Option(
+            names = "--repair",
+            paramLabel = "NAME",
+            description = "with --commands: only the findings with this repair")
+    private Optional<String> repair = Optional.empty();
 
     @Override
     int show(AdminClient client) throws CliException {
+        if (repair.isPresent() && commandsOf.isEmpty()) {
+            throw new CliException("--repair needs --commands");
+        }
         return commandsOf.isPresent() ? showCommands(client, UserText.strip(commandsOf.get())) : showReport(client);
     }
 
@@ -39,22 +51,39 @@ public final class DoctorCommand extends AdminCommand {
         if (check.isEmpty()) {
             throw new CliException("--commands needs the name of a check");
         }
-        Set<String> commands = new LinkedHashSet<>();
-        String path = "/api/v1/checks/" + AdminClient.urlEncode(check) + "/commands";
-        AdminClient.ListEnd end = client.readPages(path, "", Integer.MAX_VALUE, (body, items) -> {
-            items.forEach(command -> commands.add(command.toString()));
-            if (json()) {
-                terminal().json(body);
-            }
-        });
-        if (RecordJson.read(end.lastPage(), CommandPage.class).next().isPresent()) {
-            throw client.unexpected("the list of commands does not end");
-        } else if (commands.isEmpty()) {
+        Script script = readScript(client, check);
+        if (!json()) {
+            new ProblemPrinter(terminal(), client.host()).printScript(script);
+        }
+        if (script.items().isEmpty()) {
             terminal().error(check + " has no finding that a command repairs");
-        } else if (!json()) {
-            new ProblemPrinter(terminal(), client.host()).printScript(commands);
+        } else if (!script.omissions().isEmpty()) {
+            terminal()
+                    .error("the script is incomplete: its comments name "
+                            + Plurals.count(script.omissions().size(), "omission"));
         }
         return ExitCode.SUCCESS;
+    }
+
+    /** Joins all pages. Several findings can have the same command, such as the end of a drain. */
+    private Script readScript(AdminClient client, String check) throws CliException {
+        String path = "/api/v1/checks/" + AdminClient.urlEncode(check) + "/commands?unlimited=true"
+                + AdminClient.parameter("repair", repair.map(UserText::strip));
+        Set<String> commands = new LinkedHashSet<>();
+        Set<Phrase> warnings = new LinkedHashSet<>();
+        Set<Phrase> omissions = new LinkedHashSet<>();
+        Optional<String> cursor = Optional.empty();
+        for (int pages = 0; pages < PAGES_MAX; pages++) {
+            Script page = fetch(client, path + AdminClient.parameter("cursor", cursor), Script.class);
+            commands.addAll(page.items());
+            warnings.addAll(page.warnings());
+            omissions.addAll(page.omissions());
+            cursor = page.next();
+            if (cursor.isEmpty()) {
+                return new Script(List.copyOf(commands), List.copyOf(warnings), List.copyOf(omissions), cursor);
+            }
+        }
+        throw client.unexpected("the list of commands does not end");
     }
 
     private int showReport(AdminClient client) throws CliException {

@@ -2,11 +2,14 @@ package io.namesrv.server.cli.output;
 
 import io.namesrv.core.Plurals;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.ProblemList.Problem;
+import io.namesrv.server.observe.doctor.finding.Repair;
+import io.namesrv.server.observe.doctor.finding.Script;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.process.ShellQuoting;
 import java.time.Duration;
@@ -51,6 +54,12 @@ public final class ProblemPrinter {
 
     /** Brokers choose the names of topics, so only an ordinary name becomes part of a command. */
     private static final Pattern ORDINARY_TOPIC = Pattern.compile("(?!-)[\\p{L}\\w.%|-]+");
+
+    /** Matches up to the option {@code -n}. Skips quoted values, which can contain the same text. */
+    private static final Pattern LOOPBACK_SERVER =
+            Pattern.compile("^((?:'[^']*+'|\\\\'|[^' \\\\]++| (?!-n ))*+ -n '?)127\\.0\\.0\\.1:");
+
+    private static final Pattern SENTENCE_END = Pattern.compile("(?<=\\.) (?=[A-Z])");
 
     private final Terminal terminal;
     private final int limit;
@@ -140,15 +149,15 @@ public final class ProblemPrinter {
     private static boolean repeats(Problem problem, OutageSummary outage) {
         return FAILURE_CHECKS.contains(problem.check())
                 && outage.diagnosis().scope().equals(Optional.of("group"))
-                && outage.diagnosis().places().contains(problem.object().replaceFirst("/0$", ""));
+                && outage.diagnosis().places().stream()
+                        .anyMatch(group -> problem.object().equals(group)
+                                || problem.object().equals(group + "/0"));
     }
 
     /** Leads to the repair of topics, such as the end of a drain, which can be quicker than the repair of the outage. */
     private void printTopicsLine(List<Problem> problems) {
-        // A finding about several topics is named after their groups.
         List<String> topics = problems.stream()
-                .flatMap(problem ->
-                        problem.affected().isEmpty() ? Stream.of(problem.object()) : problem.affected().stream())
+                .flatMap(problem -> problem.subjects().topics().stream())
                 .toList();
         String hint = topics.stream()
                 .filter(ORDINARY_TOPIC.asMatchPredicate())
@@ -167,7 +176,8 @@ public final class ProblemPrinter {
     }
 
     private static Map<String, List<Problem>> byAdvice(Stream<Problem> problems) {
-        return problems.collect(Collectors.groupingBy(Problem::advice, LinkedHashMap::new, Collectors.toList()));
+        return problems.collect(
+                Collectors.groupingBy(problem -> problem.repair().advice(), LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Map<String, List<Problem>> byCheck(ProblemList list, Predicate<Problem> filter) {
@@ -201,21 +211,36 @@ public final class ProblemPrinter {
         terminal.line(
                 new StyledText(first.severity().toUpperCase(Locale.ROOT), styleOf(first.severity())),
                 " " + first.check());
-        byAdvice(problems.stream().limit(limit)).forEach((advice, similar) -> {
+        Collection<List<Problem>> byRepair =
+                byAdvice(problems.stream().limit(limit)).values();
+        for (List<Problem> similar : byRepair) {
             similar.forEach(problem -> printProblem(problem, now));
             terminal.paragraph("  Effect: ", first.meaning());
-            terminal.paragraph("  Action: ", advice);
-            List<String> commands = similar.stream()
-                    .flatMap(problem -> problem.commands().stream())
-                    .distinct()
-                    .toList();
-            if (!commands.isEmpty() && (omitted > 0 || similar.stream().anyMatch(Problem::moreCommands))) {
-                terminal.line("    # incomplete, see mqnamesrv doctor --commands " + first.check());
-            }
-            printCommands(commands);
-        });
+            Repair repair = Repair.all(similar.stream().map(Problem::repair));
+            boolean isOnlyRepair = repair.name().equals(Repair.USUAL)
+                    && byAdvice(problems.stream()).size() == 1;
+            printRepair(repair, omitted > 0, first.check() + (isOnlyRepair ? "" : " --repair " + repair.name()));
+        }
         printMore("  ", omitted + Math.max(0, problems.size() - limit), "more finding");
         terminal.line("");
+    }
+
+    /**
+     * Prints the first part of a repair.
+     *
+     * @param hasOthers whether the check has findings that the report omits
+     * @param selection the arguments of {@code doctor --commands} for the complete repair
+     */
+    private void printRepair(Repair repair, boolean hasOthers, String selection) {
+        repair.firstSteps().forEach(step -> terminal.paragraph("  First:  ", step.text()));
+        terminal.paragraph("  Action: ", repair.advice());
+        repair.omissions().stream()
+                .limit(BRIEF_LIMIT)
+                .forEach(omission -> terminal.paragraph("  Note:   ", omission.text()));
+        if (repair.omissions().size() > BRIEF_LIMIT || (repair.hasCommands() && (hasOthers || repair.moreCommands()))) {
+            terminal.line("    # incomplete, see mqnamesrv doctor --commands " + selection);
+        }
+        printCommands(repair.commands());
     }
 
     private void printProblem(Problem problem, Instant now) {
@@ -243,19 +268,25 @@ public final class ProblemPrinter {
         printMore("    ", commands.size() - limit, "more command");
     }
 
-    /** Prints commands as the input of a shell. */
-    public void printScript(Collection<String> commands) {
-        commands.forEach(command -> printCommand("", command));
-    }
-
-    private void printCommand(String command) {
-        printCommand("    ", command);
+    /** Prints the input of a shell: the warnings and omissions as comments, and then the commands. */
+    public void printScript(Script script) {
+        StringBuilder text = new StringBuilder();
+        Stream.concat(
+                        script.warnings().stream().flatMap(warning -> SENTENCE_END.splitAsStream(warning.text())),
+                        script.omissions().stream().map(Phrase::text))
+                .flatMap(String::lines)
+                .forEach(comment -> text.append("# ").append(comment).append('\n'));
+        script.items().forEach(command -> text.append(addressed(command)).append('\n'));
+        terminal.printRaw(TerminalText.escapeJson(text.toString()));
     }
 
     /** {@link Terminal#line} would truncate a long command. */
-    private void printCommand(String indent, String command) {
-        // A server that does not know its own name uses the loopback address, which is another server here.
-        String addressed = command.replaceFirst("(?<= -n '?)127\\.0\\.0\\.1:", Matcher.quoteReplacement(host + ":"));
-        terminal.printRaw(indent + TerminalText.escapeJson(addressed) + "\n");
+    private void printCommand(String command) {
+        terminal.printRaw("    " + TerminalText.escapeJson(addressed(command)) + "\n");
+    }
+
+    /** A server that does not know its own name uses the loopback address, which is another server here. */
+    private String addressed(String command) {
+        return LOOPBACK_SERVER.matcher(command).replaceFirst("$1" + Matcher.quoteReplacement(host + ":"));
     }
 }

@@ -31,6 +31,7 @@ class LongRepairsDaemonTest extends ProblemsFixture {
         return run("doctor --commands " + check)
                 .out()
                 .lines()
+                .filter(line -> !line.startsWith("#"))
                 .map(line -> line.replaceFirst("^mqadmin updateTopic -n \\S+ -t (\\S+) .* -[bc] (\\S+)$", "$1 $2"))
                 .toList();
     }

@@ -1,10 +1,11 @@
 package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.server.json.Labeled;
 import java.util.Map;
 
 /** The actions for cases in which the usual action of a check does not fit. They contain no names, as metrics show them. */
-public enum Advice {
+public enum Advice implements Labeled {
     END_DRAIN("End the drain when the maintenance is over."),
     RECOVER_FIRST("Keep the drain until the broker responds again."),
     GRANT_PERMISSION("Set brokerPermission of the broker back to 6 when the maintenance is over."),
@@ -43,10 +44,10 @@ public enum Advice {
             + "No command is suggested, because the group is not in service, or the topics are static. "
             + "Create them again with mqadmin, or remove topics that are not needed with mqadmin deleteTopic."
             + Advice.NEW_QUEUES_WARNING),
-    STOP_CLIENTS_OR_CREATE(
-            "If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. "
-                    + "Otherwise, create it again, and add attributes such as message.type with -a."
-                    + Advice.NEW_QUEUES_WARNING),
+    STOP_CLIENTS_OR_CREATE(Advice.STOP_OR_CREATE + Advice.NEW_QUEUES_WARNING),
+    STOP_CLIENTS_OR_CREATE_READ_ONLY(Advice.STOP_OR_CREATE
+            + " The topic was read-only, but its broker may have declared it writable, so check -p."
+            + Advice.NEW_QUEUES_WARNING),
     ADMIT_SERVER(
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
     CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
@@ -91,6 +92,10 @@ public enum Advice {
     private static final String RESTORE_OR_CREATE = LOST_STORE
             + "The commands create the topics again. Add attributes such as message.type with -a. "
             + "Remove topics that are not needed with mqadmin deleteTopic.";
+
+    private static final String STOP_OR_CREATE =
+            "If the topic was removed on purpose, restart the clients that still query it, such as rocketmq-exporter. "
+                    + "Otherwise, create it again, and add attributes such as message.type with -a.";
 
     private final String text;
 

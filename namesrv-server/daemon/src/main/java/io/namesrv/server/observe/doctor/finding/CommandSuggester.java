@@ -2,16 +2,17 @@ package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicSysFlag;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.ShellQuoting;
 import io.namesrv.server.protocol.NameEscapes;
-import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds {@code mqadmin} and {@code mqnamesrv} commands that are safe to paste into a shell. Peers choose the names in a command, and
- * wrapper scripts can split arguments again. Quoting alone is therefore not enough: no command is built if a value
- * contains unusual characters or looks like an option.
+ * Builds {@code mqadmin} and {@code mqnamesrv} commands that are safe to paste into a shell. Peers choose the values in
+ * a command, so each is quoted. If a value would still not reach its program unchanged, the repair names an omission.
  *
  * @param ownAddress the address of this name server
  * @param allAddresses the addresses of all known name servers, separated by {@code ;}
@@ -24,11 +25,14 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     /** Makes the shell reject the command, instead of changing only one of several servers. */
     private static final String UNKNOWN_SERVERS = "\"${NAMESRV_ADDR:?set it to all name servers}\"";
 
-    private static final Pattern SAFE_IN_QUOTES = Pattern.compile("(?!-)[\\p{L}\\w.,/=+:%|;\\[\\]-]+");
+    /**
+     * The values that {@code mqadmin} would change or misread. It trims blanks, strips enclosing quotes, and takes a word
+     * that starts with a minus for an option. Terminals drop or obey control characters.
+     */
+    private static final Pattern UNSAFE_VALUE = Pattern.compile("^$|^[ \"-]| $| -\\S|[\\p{C}\\p{Zl}\\p{Zp}]");
 
-    /** Also allows what a remark in the file of a broker adds to a name. */
-    private static final Pattern SAFE_NAME =
-            Pattern.compile("(?!-|\\s*$)[\\p{L}\\w.,/=+:%|;\\[\\] \\t\\r#\\x80-\\xFF-]+");
+    /** {@code mqnamesrv} reads escapes, so only the start of a name matters. An at sign names a file of arguments. */
+    private static final Pattern UNSAFE_NAME = Pattern.compile("^[-@]|^\\s*$");
 
     /** Starts an {@code mqadmin} command for all known name servers. */
     public Command command(Suggestion kind) {
@@ -36,7 +40,7 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     }
 
     private Command start(Suggestion kind) {
-        return new Command((tls ? "JAVA_OPT=\"$JAVA_OPT -Dtls.enable=true\" " : "") + kind.program, true);
+        return new Command((tls ? "JAVA_OPT=\"$JAVA_OPT -Dtls.enable=true\" " : "") + kind.program);
     }
 
     private Command addServers(Command command, Suggestion kind) {
@@ -46,25 +50,25 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
     }
 
     /** Returns the command that changes a setting of some name servers. */
-    public List<String> updateSetting(Suggestion kind, String servers, String key, String value) {
-        return start(kind).with("-n", servers).with("-k", key).with("-v", value).ifSafe();
+    public Repair updateSetting(Suggestion kind, String servers, String key, String value) {
+        return start(kind).with("-n", servers).with("-k", key).with("-v", value).toRepair(key);
     }
 
     /** Returns the command that puts a key/value setting at all name servers, or deletes it if the value is null. */
-    public List<String> updateKey(String namespace, String key, @Nullable String value) {
+    public Repair updateKey(String namespace, String key, @Nullable String value) {
         Command command = command(value == null ? Suggestion.DELETE_KEY : Suggestion.PUT_KEY)
                 .with("-s", namespace)
                 .with("-k", key);
-        return (value == null ? command : command.with("-v", value)).ifSafe();
+        return (value == null ? command : command.with("-v", value)).toRepair(namespace + "/" + key);
     }
 
     /** Returns the command that changes a setting of a broker. */
-    public List<String> updateBroker(Suggestion kind, String address, String key, Object value) {
+    public Repair updateBroker(Suggestion kind, String address, String key, Object value) {
         return command(kind)
                 .with("-b", address)
                 .with("-k", key)
                 .with("-v", value)
-                .ifSafe();
+                .toRepair(address);
     }
 
     /** Starts a command that creates or changes a topic. The caller adds the cluster or the broker. */
@@ -79,57 +83,81 @@ public record CommandSuggester(String ownAddress, String allAddresses, boolean s
         return TopicSysFlag.hasUnitSub(queues.topicSysFlag()) ? command.with("-s", true) : command;
     }
 
-    /** Returns the command that creates or changes a topic on the broker at an address, if it is safe. */
-    public List<String> updateTopic(String topic, QueueData queues, String address) {
-        return updateTopic(topic, queues).with("-b", address).ifSafe();
+    /** Returns the command that creates or changes a topic on the broker at an address. */
+    public Repair updateTopic(String topic, QueueData queues, String address) {
+        return updateTopic(topic, queues).with("-b", address).toRepair(topic);
     }
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */
-    public List<String> drain(Suggestion kind, String... groups) {
-        Command command = new Command(kind.program, true);
+    public Repair drain(Suggestion kind, String... groups) {
+        Command command = new Command(kind.program);
         for (String group : groups) {
             command = command.withName(group);
         }
-        return finishDrain(command, kind);
+        return finishDrain(command, kind).toRepair(String.join(", ", groups));
     }
 
-    /** Returns the command that drains the groups whose master is in a zone; empty for an empty name. */
-    public List<String> drainZone(String zone) {
+    /** Returns the command that drains the groups whose master is in a zone. */
+    public Repair drainZone(String zone) {
         return finishDrain(
-                new Command(Suggestion.DRAIN.program, true).append("--zone").withName(zone), Suggestion.DRAIN);
+                        new Command(Suggestion.DRAIN.program).append("--zone").withName(zone), Suggestion.DRAIN)
+                .toRepair(zone);
     }
 
-    private List<String> finishDrain(Command selection, Suggestion kind) {
+    private Command finishDrain(Command selection, Suggestion kind) {
         Command command = addServers(selection, kind);
         command = tls ? command.append("--tls") : command;
-        return (kind == Suggestion.UNDO_DRAIN ? command.append("--undo") : command).ifSafe();
+        return kind == Suggestion.UNDO_DRAIN ? command.append("--undo") : command;
     }
 
-    public record Command(String line, boolean safe) {
+    /**
+     * A command that is being built.
+     *
+     * @param unsafe the first value that the program would not receive unchanged
+     * @param hasBlank whether a value for {@code mqadmin} contains a blank
+     */
+    public record Command(String line, Optional<String> unsafe, boolean hasBlank) {
+        private Command(String program) {
+            this(program, Optional.empty(), false);
+        }
+
         public Command with(String option, Object value) {
-            return append(option).with(value.toString());
-        }
-
-        private Command with(String value) {
+            String text = value.toString();
             return new Command(
-                    line + " " + ShellQuoting.quote(value),
-                    safe && SAFE_IN_QUOTES.matcher(value).matches());
+                    line + " " + option + " " + ShellQuoting.quote(text),
+                    orIfMatches(UNSAFE_VALUE, text),
+                    hasBlank || text.contains(" "));
         }
 
-        /** Adds a name to a command of {@code mqnamesrv}. Unlike {@code mqadmin}, it reads escapes. */
+        /** Adds a name to a command of {@code mqnamesrv}. */
         private Command withName(String name) {
             return new Command(
                     line + " " + ShellQuoting.quote(NameEscapes.escape(name)),
-                    safe && SAFE_NAME.matcher(name).matches());
+                    orIfMatches(UNSAFE_NAME, name),
+                    hasBlank);
+        }
+
+        private Optional<String> orIfMatches(Pattern pattern, String value) {
+            return unsafe.isEmpty() && pattern.matcher(value).find() ? Optional.of(value) : unsafe;
         }
 
         private Command append(String trusted) {
-            return new Command(line + " " + trusted, safe);
+            return new Command(line + " " + trusted, unsafe, hasBlank);
         }
 
-        /** Returns a list with the command, or an empty list if a value is not safe. */
-        public List<String> ifSafe() {
-            return safe ? List.of(line) : List.of();
+        /** Returns a repair with the command, or with an omission that names what the command would change. */
+        public Repair toRepair(String subject) {
+            if (unsafe.isPresent()) {
+                return Repair.omitting(Phrase.of(
+                        "No command for {}: a command line cannot pass the value {} unchanged.",
+                        UntrustedText.sanitizeForLog(subject),
+                        '"' + UntrustedText.sanitizeForLog(unsafe.get()) + '"'));
+            }
+            Repair repair = Repair.of(line);
+            return hasBlank
+                    ? repair.startingWith(Phrase.of(
+                            "Use a recent mqadmin, because its script in 4.7.0 and earlier splits a value at blanks."))
+                    : repair;
         }
     }
 }

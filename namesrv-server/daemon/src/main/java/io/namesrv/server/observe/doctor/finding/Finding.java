@@ -1,119 +1,113 @@
 package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.json.RecordJson.Omit;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.TruncatedNames;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A problem of one object. All texts can contain names from peers.
  *
+ * @param id identifies the finding within its check; equals the object, unless an object can have several findings
  * @param object the name of the topic, broker group or setting; {@code checksSilenced} refers to this name
  * @param cause a complete sentence that names the object; the text of {@code phrase}
  * @param since the start of the problem, or the first run that found it if the start is unknown
  * @param affected the other topics, brokers or name servers that are involved; can be truncated
  * @param affectedOmitted the number of further names that {@code affected} lacks
- * @param advice what the operator should do; empty until the usual advice of the check is added
- * @param commands the shell commands that fix the problem; empty if no command can
- * @param moreCommands whether {@code commands} is only the first part of the repair
- * @param type identifies a special case of the check by its advice; empty for the usual case
  */
 public record Finding(
+        String id,
         String object,
         String cause,
         Phrase phrase,
         Instant since,
         List<String> affected,
         long affectedOmitted,
-        String advice,
-        List<String> commands,
-        boolean moreCommands,
-        @Omit Optional<Advice> type) {
-    /** Creates a finding whose start is unknown. */
-    public Finding(String object, Phrase cause, List<String> affected, List<String> commands) {
-        this(object, cause.text(), cause, Instant.MAX, affected, 0, "", commands, false, Optional.empty());
-    }
-
+        @Inline Subjects subjects,
+        @Inline Repair repair) {
+    /** Creates a finding whose start is unknown, and that is about no group or topic. */
     public Finding(String object, Phrase cause) {
-        this(object, cause, List.of(), List.of());
+        this(object, object, cause.text(), cause, Instant.MAX, List.of(), 0, Subjects.NONE, Repair.NONE);
     }
 
-    /** Creates a finding about many names. {@link Findings#limitOf} returns how many of them the caller must collect. */
-    public static Finding ofSample(String object, Phrase cause, TruncatedNames affected) {
-        long omitted = affected.total() - affected.items().size();
-        return new Finding(
-                object,
-                cause.text(),
-                cause,
-                Instant.MAX,
-                affected.items(),
-                omitted,
-                "",
-                List.of(),
-                false,
-                Optional.empty());
+    public static Finding ofGroup(String group, Phrase cause) {
+        return new Finding(group, cause).aboutGroups(List.of(group));
     }
 
-    /** Returns a copy with the commands for the affected names. The repair is partial if names are omitted. */
-    public Finding repairingEach(List<String> repair) {
-        return new Finding(
-                object, cause, phrase, since, affected, affectedOmitted, advice, repair, affectedOmitted > 0, type);
+    public static Finding ofTopic(String topic, Phrase cause) {
+        return new Finding(topic, cause).with(new Subjects(List.of(), List.of(topic)));
+    }
+
+    /** Returns a copy that appears on the pages of these groups, and in the verdicts on their topics. */
+    public Finding aboutGroups(Collection<String> groups) {
+        return with(new Subjects(groups.stream().distinct().sorted().toList(), subjects.topics()));
+    }
+
+    /** Returns a copy about many topics. {@link Findings#limit} returns how many of them the caller must collect. */
+    public Finding aboutTopics(TruncatedNames topics) {
+        long omitted = topics.total() - topics.items().size();
+        Subjects all = new Subjects(subjects.groups(), topics.items());
+        return new Finding(id, object, cause, phrase, since, topics.items(), omitted, all, repair);
+    }
+
+    /** Returns a copy that lists other names, such as clients or addresses. */
+    public Finding affecting(List<String> names) {
+        return new Finding(id, object, cause, phrase, since, names, 0, subjects, repair);
+    }
+
+    public Finding identifiedBy(String other) {
+        return new Finding(other, object, cause, phrase, since, affected, affectedOmitted, subjects, repair);
+    }
+
+    public Finding withCause(Phrase text) {
+        return new Finding(id, object, text.text(), text, since, affected, affectedOmitted, subjects, repair);
     }
 
     /** Returns a copy that has started at the given time at the latest. */
     public Finding startedBy(Instant time) {
         Instant start = time.isBefore(since) ? time : since;
-        return new Finding(
-                object, cause, phrase, start, affected, affectedOmitted, advice, commands, moreCommands, type);
+        return new Finding(id, object, cause, phrase, start, affected, affectedOmitted, subjects, repair);
     }
 
-    /** Returns a copy with advice that fits its case, and with all commands of that advice. */
-    public Finding advising(Advice action, List<String> repair) {
-        return new Finding(
-                object,
-                cause,
-                phrase,
-                since,
-                affected,
-                affectedOmitted,
-                action.text(),
-                repair,
-                false,
-                Optional.of(action));
+    /** Returns a copy with another repair. */
+    public Finding repairedBy(Repair other) {
+        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, subjects, other);
+    }
+
+    /** Returns a copy with the repair of the affected names. The repair is partial if names are omitted. */
+    public Finding repairingEach(Repair ofNames) {
+        return repairedBy(affectedOmitted > 0 ? ofNames.partial() : ofNames);
+    }
+
+    /** Returns a copy with advice that fits its case. The steps and commands stay. */
+    public Finding advising(Advice action) {
+        return advising(action, repair);
+    }
+
+    /** Returns a copy with advice that fits its case, and with the steps and commands of that advice. */
+    public Finding advising(Advice action, Repair commands) {
+        return repairedBy(commands.advising(action.label(), action.text()));
     }
 
     /** Returns a copy that has the usual advice of its check, unless it has its own. */
     public Finding orAdvising(String usual) {
-        String action = advice.isEmpty() ? usual : advice;
-        return new Finding(
-                object, cause, phrase, since, affected, affectedOmitted, action, commands, moreCommands, type);
+        return repair.advice().isEmpty() ? repairedBy(repair.advising(Repair.USUAL, usual)) : this;
     }
 
-    public boolean hasType(Advice action) {
-        return type.equals(Optional.of(action));
+    public boolean hasAdvice(Advice action) {
+        return repair.name().equals(action.label());
     }
 
-    /** Returns a copy for another object or other clients. */
-    public Finding about(String name, Phrase text, List<String> involved) {
-        return new Finding(
-                name, text.text(), text, since, involved, affectedOmitted, advice, commands, moreCommands, type);
-    }
-
-    /** Returns a copy for a response, with only the first affected names and commands. */
+    /** Returns a copy for a response, with only the first names, commands and omissions. */
     public Finding shortened() {
         List<String> names = affected.stream().limit(Findings.LIMIT).toList();
-        return new Finding(
-                object,
-                cause,
-                phrase,
-                since,
-                names,
-                affectedOmitted + affected.size() - names.size(),
-                advice,
-                commands.stream().limit(Findings.LIMIT).toList(),
-                moreCommands || commands.size() > Findings.LIMIT,
-                type);
+        long omitted = affectedOmitted + affected.size() - names.size();
+        return new Finding(id, object, cause, phrase, since, names, omitted, subjects.shortened(), repair.shortened());
+    }
+
+    private Finding with(Subjects other) {
+        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, other, repair);
     }
 }

@@ -3,11 +3,17 @@ package io.namesrv.server.observe.doctor.finding;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.NameSampler;
 import java.time.Instant;
+import java.util.AbstractList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Collects and counts the findings of one check. */
 public final class Findings {
@@ -30,23 +36,35 @@ public final class Findings {
             CheckName.UNEVEN_QUEUES);
 
     /**
-     * The findings that a run creates: {@code count} findings, after {@code start} others in alphabetical order.
+     * The findings that a run creates: {@code count} selected findings, after {@code start} others in the order of their
+     * IDs.
      *
-     * @param focus the object whose finding has all its names and commands; the window ignores the objects before it
+     * @param selection tests the ID and the object of a finding
+     * @param complete whether each finding has all its names and commands
      */
-    public record Window(Optional<String> focus, int start, int count) {
+    public record Window(BiPredicate<String, String> selection, int start, int count, boolean complete) {
         /** Returns the window of a regular run. */
         public static Window first(CheckName check) {
-            return new Window(Optional.empty(), 0, SAMPLED.contains(check) ? LIMIT : Integer.MAX_VALUE);
+            return page(0, SAMPLED.contains(check) ? LIMIT : Integer.MAX_VALUE);
+        }
+
+        public static Window page(int start, int count) {
+            return new Window((id, object) -> true, start, count, false);
+        }
+
+        public static Window complete(BiPredicate<String, String> selection) {
+            return new Window(selection, 0, Integer.MAX_VALUE, true);
         }
     }
 
     private final CheckName check;
     private final Window window;
     private final SilencedFindings silences;
-    private final NameSampler<Function<String, Finding>> describers;
+    private final NameSampler<Supplier<Finding>> describers;
+    private final Set<String> ids = new HashSet<>();
+    private final Map<String, Long> unavailableByGroup = new HashMap<>();
     private Optional<String> skipped = Optional.empty();
-    private long total;
+
     private long silenced;
     private long unavailableTopics;
 
@@ -66,30 +84,36 @@ public final class Findings {
         return silences;
     }
 
-    /** Returns how many affected names the finding about an object needs, each with its commands. */
-    public int limitOf(String object) {
-        return window.focus().equals(Optional.of(object)) ? Integer.MAX_VALUE : LIMIT;
+    /** Returns how many affected names a finding needs, each with its commands. */
+    public int limit() {
+        return window.complete() ? Integer.MAX_VALUE : LIMIT;
     }
 
-    /** Like {@link #limitOf}, for a finding whose object is known only after its names are collected. */
-    public int limitOfAny() {
-        return window.focus().isPresent() ? Integer.MAX_VALUE : LIMIT;
+    /** Returns whether the run serves a request for complete findings. */
+    public boolean isComplete() {
+        return window.complete();
     }
 
     public void add(Finding finding) {
-        addAll(List.of(finding.object()), object -> finding);
+        add(finding.id(), finding.object(), () -> finding);
     }
 
-    /** Adds a finding for each object. A check must not add the same object twice. */
+    /** Adds a finding for each object. {@code describer} is called only for the findings that somebody reads. */
     public void addAll(List<String> objects, Function<String, Finding> describer) {
-        for (String object : objects) {
-            if (countIfSilenced(object)) {
-                continue;
-            }
-            total++;
-            if (object.compareTo(window.focus().orElse("")) >= 0) {
-                describers.add(object, describer);
-            }
+        objects.forEach(object -> add(object, object, () -> describer.apply(object)));
+    }
+
+    /** Appends a number to an ID that is taken, because names of different kinds can be equal. */
+    private void add(String preferredId, String object, Supplier<Finding> describer) {
+        if (countIfSilenced(object)) {
+            return;
+        }
+        String id = preferredId;
+        for (int number = 2; !ids.add(id); number++) {
+            id = preferredId + "#" + number;
+        }
+        if (window.selection().test(id, object)) {
+            describers.add(id, describer);
         }
     }
 
@@ -100,9 +124,10 @@ public final class Findings {
         return matched;
     }
 
-    /** Counts topics that clients cannot use. One finding can stand for many topics. */
-    public void countUnavailableTopics(long count) {
+    /** Counts topics that clients cannot use because of some groups. One finding can stand for many topics. */
+    public void countUnavailableTopics(long count, Collection<String> groups) {
         unavailableTopics += count;
+        groups.forEach(group -> unavailableByGroup.merge(group, count, Long::sum));
     }
 
     /** Records why the check cannot inspect everything. */
@@ -110,32 +135,52 @@ public final class Findings {
         skipped = Optional.of(reason);
     }
 
-    /** Returns the result of a regular run, and records the objects that it has found. */
+    /** Returns the result of a regular run, and records the IDs that it has found. */
     public CheckResult toResult(FirstSeen firstSeen, Instant now) {
-        return toResult(firstSeen.update(describers.first().keySet(), now));
+        return resultOf(List.copyOf(describe(firstSeen.update(describers.first().keySet(), now))));
     }
 
-    /** Returns the findings of the window. Those whose start is unknown have the time {@link Instant#MAX}. */
+    /**
+     * Returns the findings of the window. Those whose start is unknown have the time {@link Instant#MAX}. The list creates
+     * a finding each time it is read, so a long script never holds all findings. Only the thread of the checks may read it.
+     */
     public CheckResult toResult(Map<String, Instant> seen) {
-        CheckDescription description = CheckDescription.of(check);
-        List<Finding> findings = describers.first().entrySet().stream()
-                .skip(window.start())
-                .map(entry -> entry.getValue()
-                        .apply(entry.getKey())
-                        .startedBy(seen.getOrDefault(entry.getKey(), Instant.MAX)))
-                .map(finding -> finding.orAdvising(description.advice()))
-                .toList();
+        return resultOf(describe(seen));
+    }
 
+    private List<Finding> describe(Map<String, Instant> seen) {
+        String usualAdvice = CheckDescription.of(check).advice();
+        List<Map.Entry<String, Supplier<Finding>>> entries =
+                describers.first().entrySet().stream().skip(window.start()).toList();
+        return new AbstractList<>() {
+            @Override
+            public Finding get(int index) {
+                String id = entries.get(index).getKey();
+                Finding finding = entries.get(index).getValue().get();
+                return finding.identifiedBy(id)
+                        .startedBy(seen.getOrDefault(id, Instant.MAX))
+                        .orAdvising(usualAdvice);
+            }
+
+            @Override
+            public int size() {
+                return entries.size();
+            }
+        };
+    }
+
+    private CheckResult resultOf(List<Finding> findings) {
+        CheckDescription description = CheckDescription.of(check);
         return new CheckResult(
                 check.label(),
                 description.severity().label(),
                 description.meaning(),
                 description.advice(),
                 skipped,
-                total,
+                ids.size(),
                 silenced,
                 findings,
                 skipped.isPresent() ? List.of() : silences.unused(),
-                unavailableTopics);
+                new CheckResult.Unavailable(unavailableTopics, Map.copyOf(unavailableByGroup)));
     }
 }

@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.server.json.Phrase;
+import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.TruncatedNames;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,15 +31,15 @@ public record ProblemList(
     public record Problem(
             String check,
             String severity,
+            String meaning,
+            String id,
             String object,
             Instant since,
             Phrase cause,
-            String meaning,
-            String advice,
             List<String> affected,
             long affectedOmitted,
-            List<String> commands,
-            boolean moreCommands) {}
+            @Inline Subjects subjects,
+            @Inline Repair repair) {}
 
     public static ProblemList of(CheckReport report) {
         Map<String, Long> counts = new LinkedHashMap<>();
@@ -53,15 +54,15 @@ public record ProblemList(
                 items.add(new Problem(
                         check.name(),
                         check.severity(),
+                        check.meaning(),
+                        finding.id(),
                         finding.object(),
                         finding.since(),
                         finding.phrase(),
-                        check.meaning(),
-                        finding.orAdvising(check.advice()).advice(),
                         finding.affected(),
                         finding.affectedOmitted(),
-                        finding.commands(),
-                        finding.moreCommands()));
+                        finding.subjects(),
+                        finding.orAdvising(check.advice()).repair()));
             }
             if (check.total() > check.findings().size()) {
                 omitted.put(check.name(), check.total() - check.findings().size());

@@ -3,6 +3,9 @@ package io.namesrv.server.observe.doctor.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.testing.NeedsPosix;
+import io.namesrv.server.json.Phrase;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,46 +20,69 @@ class CommandSuggesterTest {
         assertThat(suggester
                         .updateTopic("a|b%c", new QueueData("b1", 8, 4, 6, 3))
                         .with("-b", "[::1]:10911")
-                        .ifSafe())
+                        .toRepair("a|b%c")
+                        .commands())
                 .containsExactly(
                         "mqadmin updateTopic -n '127.0.0.1:9876;ns2:9876' -t 'a|b%c' -r 8 -w 4 -p 6 -u true -s true -b '[::1]:10911'");
     }
 
     @ParameterizedTest
+    @NeedsPosix
     @ValueSource(
             strings = {
-                "",
                 "a b",
+                "a - b",
                 "a'b",
-                "a\"b",
+                "{\"a\": [1, \"b\"]}",
                 "$(id)",
                 "`id`",
-                "a\n",
                 "a\\",
                 "a&b",
                 "a!",
                 "*",
-                "-c",
-                "@file",
-                "\u001b",
-                "a\u2019b"
+                "~",
+                "@file"
             })
-    void unusual_value_gets_no_command(String name) {
-        assertThat(suggester
-                        .command(Suggestion.UPDATE_TOPIC)
-                        .with("-t", name)
-                        .with("-c", "c1")
-                        .ifSafe())
-                .isEmpty();
+    void shell_passes_a_quoted_value_unchanged(String value) throws Exception {
+        String command = suggester.updateKey("space", "key", value).commands().get(0);
+
+        Process shell = new ProcessBuilder("sh", "-c", "mqadmin() { printf '%s\\n' \"$@\"; }; " + command).start();
+
+        assertThat(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines())
+                .containsExactly(
+                        "updateKvConfig", "-n", "127.0.0.1:9876;ns2:9876", "-s", "space", "-k", "key", "-v", value);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " a", "a ", "\"a\"", "a\n", "-c", "a -n b", "\u001b", "a\u202eb"})
+    void value_that_mqadmin_would_misread_is_an_omission(String value) {
+        Repair repair = suggester.updateKey("space", "key", value);
+
+        assertThat(repair.commands()).isEmpty();
+        assertThat(repair.omissions())
+                .singleElement()
+                .extracting(Phrase::text)
+                .asString()
+                .startsWith("No command for space/key: a command line cannot pass the value \"");
+    }
+
+    @Test
+    void only_a_value_with_a_blank_needs_a_recent_mqadmin() {
+        assertThat(suggester.updateKey("space", "key", "a b").firstSteps())
+                .map(Phrase::text)
+                .containsExactly(
+                        "Use a recent mqadmin, because its script in 4.7.0 and earlier splits a value at blanks.");
+        assertThat(suggester.updateKey("space", "key", "{}").firstSteps()).isEmpty();
     }
 
     @Test
     void drain_needs_the_variable_without_peers_and_tls_where_it_is_enforced() {
         CommandSuggester alone = new CommandSuggester("127.0.0.1:9876", "127.0.0.1:9876", false, false, true);
 
-        assertThat(alone.drain(Suggestion.UNDO_DRAIN, "b1"))
+        assertThat(alone.drain(Suggestion.UNDO_DRAIN, "b1").commands())
                 .containsExactly("mqnamesrv drain b1 -n \"${NAMESRV_ADDR:?set it to all name servers}\" --tls --undo");
-        assertThat(alone.updateBroker(Suggestion.SET_BROKER_PERMISSION, "b:1", "brokerPermission", 6))
+        assertThat(alone.updateBroker(Suggestion.SET_BROKER_PERMISSION, "b:1", "brokerPermission", 6)
+                        .commands())
                 .containsExactly(
                         "JAVA_OPT=\"$JAVA_OPT -Dtls.enable=true\" mqadmin updateBrokerConfig -n 127.0.0.1:9876 -b b:1 -k brokerPermission -v 6");
     }

@@ -1,0 +1,100 @@
+package io.namesrv.server.observe.doctor.finding;
+
+import io.namesrv.server.json.Phrase;
+import io.namesrv.server.json.RecordJson.Name;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What an operator must do to end a problem. The commands, the API and the console only format this value.
+ *
+ * @param name the label of an {@link Advice}, or {@link #USUAL}; selects the findings of a script
+ * @param firstSteps what must be done before anything else; unlike the advice, a step can contain names
+ * @param advice the action, with the warnings for its commands; empty until the usual advice of the check is added
+ * @param commands the shell commands
+ * @param moreCommands whether {@code commands} and {@code omissions} are only the first part of the repair
+ * @param omissions a sentence for each command that is missing, with the reason
+ */
+public record Repair(
+        @Name("repair") String name,
+        List<Phrase> firstSteps,
+        String advice,
+        List<String> commands,
+        boolean moreCommands,
+        List<Phrase> omissions) {
+    /** The name of the repair that has the advice of its {@link CheckDescription}. */
+    public static final String USUAL = "usual";
+
+    public static final Repair NONE = new Repair(USUAL, List.of(), "", List.of(), false, List.of());
+
+    /** Returns whether a repair of any check can have this name. */
+    public static boolean exists(String name) {
+        return name.equals(USUAL)
+                || Stream.of(Advice.values()).map(Advice::label).anyMatch(name::equals);
+    }
+
+    static Repair of(String command) {
+        return new Repair(USUAL, List.of(), "", List.of(command), false, List.of());
+    }
+
+    /** Returns a repair that only states why a command is missing. */
+    public static Repair omitting(Phrase omission) {
+        return new Repair(USUAL, List.of(), "", List.of(), false, List.of(omission));
+    }
+
+    /** Joins the distinct steps, commands and omissions of several repairs. The first repair gives the name and advice. */
+    public static Repair all(Collection<Repair> parts) {
+        Set<Phrase> steps = new LinkedHashSet<>();
+        Set<String> commands = new LinkedHashSet<>();
+        Set<Phrase> omissions = new LinkedHashSet<>();
+        boolean more = false;
+        for (Repair part : parts) {
+            steps.addAll(part.firstSteps);
+            commands.addAll(part.commands);
+            omissions.addAll(part.omissions);
+            more |= part.moreCommands;
+        }
+        Repair first = parts.isEmpty() ? NONE : parts.iterator().next();
+        return new Repair(
+                first.name, List.copyOf(steps), first.advice, List.copyOf(commands), more, List.copyOf(omissions));
+    }
+
+    public static Repair all(Stream<Repair> parts) {
+        return all(parts.toList());
+    }
+
+    /** Returns a copy that starts with one more step. */
+    public Repair startingWith(Phrase step) {
+        List<Phrase> steps = new ArrayList<>(firstSteps);
+        steps.add(0, step);
+        return new Repair(name, steps, advice, commands, moreCommands, omissions);
+    }
+
+    public boolean hasCommands() {
+        return !commands.isEmpty();
+    }
+
+    Repair advising(String otherName, String text) {
+        return new Repair(otherName, firstSteps, text, commands, moreCommands, omissions);
+    }
+
+    /** Returns a copy that is marked as the first part of a longer repair. */
+    Repair partial() {
+        return new Repair(name, firstSteps, advice, commands, true, omissions);
+    }
+
+    /** Returns a copy for a response, with only the first commands and omissions. */
+    Repair shortened() {
+        return new Repair(
+                name,
+                firstSteps,
+                advice,
+                commands.stream().limit(Findings.LIMIT).toList(),
+                moreCommands || Math.max(commands.size(), omissions.size()) > Findings.LIMIT,
+                omissions.stream().limit(Findings.LIMIT).toList());
+    }
+}
