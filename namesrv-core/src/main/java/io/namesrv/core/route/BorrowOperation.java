@@ -193,7 +193,7 @@ final class BorrowOperation {
 
     /** Replaces the topics of a group. Marks the queues as restored, so that the next registration replaces them. */
     private void writeTopics(String brokerName, RouteSnapshot rows, boolean replaceOverrides) {
-        tables.registrationCache.forgetParts(brokerName);
+        tables.registrationCache.forgetWrites(brokerName);
         if (!keepsMaster) {
             tables.tableRounds.remove(brokerName);
         }

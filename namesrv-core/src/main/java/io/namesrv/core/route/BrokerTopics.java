@@ -31,7 +31,7 @@ final class BrokerTopics {
     private final TopicHashSet entries = new TopicHashSet();
     private final Map<TopicQueueEntry, Shared> queues = new HashMap<>();
 
-    private int markedTopics;
+    private int registeredTopics;
     private long changes;
     private long digest;
 
@@ -61,9 +61,9 @@ final class BrokerTopics {
                 .sum();
     }
 
-    /** Returns the number of topics with an {@link Omission}. */
-    int markedTopics() {
-        return markedTopics;
+    /** Returns the number of topics that are neither restored nor marked with an {@link Omission}. */
+    int registeredTopics() {
+        return registeredTopics;
     }
 
     /** Returns the number of different queue entries. */
@@ -91,7 +91,7 @@ final class BrokerTopics {
             queues.put(queue, shared);
         }
         shared.topics++;
-        markedTopics += queue.omission() == Omission.NONE ? 0 : 1;
+        registeredTopics += queue.isRegistered() ? 1 : 0;
         digest += Digest.append(Digest.of(topic), shared.digest);
         lastUsed = shared;
         return shared.queue;
@@ -104,7 +104,7 @@ final class BrokerTopics {
         if (shared == null) {
             throw new IllegalStateException("released queues that no topic uses: " + queue);
         }
-        markedTopics -= queue.omission() == Omission.NONE ? 0 : 1;
+        registeredTopics -= queue.isRegistered() ? 1 : 0;
         digest -= Digest.append(Digest.of(topic), shared.digest);
         lastUsed = shared;
         if (--shared.topics == 0) {

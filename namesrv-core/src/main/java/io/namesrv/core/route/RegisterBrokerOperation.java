@@ -19,7 +19,9 @@ import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RegistrationScope.Sender;
+import io.namesrv.core.route.RegistrationScope.Shown;
 import io.namesrv.core.route.RegistrationTopicWriter.Existing;
+import io.namesrv.core.route.UnregisteredTopics.Arrival;
 import io.namesrv.core.route.internal.RequestOrigin;
 import java.util.ArrayList;
 import java.util.List;
@@ -309,11 +311,15 @@ final class RegisterBrokerOperation {
             TopicOperations.resetPerm(tables, transaction, broker.brokerName());
         }
         Existing existing = sameVersion ? Existing.UPDATE : Existing.REPLACE;
-        boolean alreadyWritten = tables.registrationCache.recordPart(registration, sameVersion);
+        boolean alreadyWritten = tables.registrationCache.recordWrite(registration, sameVersion);
+        Sender sender = sender(sameVersion);
+        TableOverlap overlap = TableOverlap.of(tables, registration, topics, sender.hasReturned());
+        Shown shown = tables.shownTables
+                .getOrDefault(broker.brokerName(), Shown.NOTHING)
+                .to(sender);
+        RegistrationScope scope = RegistrationScope.of(overlap, sender, shown);
         long unconfirmed = tables.topicQueueTable.restored();
         conflicts.addAll(topics.write(transaction, alreadyWritten ? Existing.UPDATE_MAPPINGS : existing));
-        Sender sender = sender(sameVersion);
-        RegistrationScope scope = RegistrationScope.of(tables, registration, topics, sender);
         boolean isNewPart = scope.mayBePart() && tables.topicQueueTable.restored() < unconfirmed;
         if (holder == null || holder.isProvisional() || isNewPart) {
             // The next part needs time to confirm its topics: a name server that hangs delays each part by 24 seconds.
@@ -321,9 +327,10 @@ final class RegisterBrokerOperation {
                     broker.brokerName(), (group, deadline) -> Math.max(deadline, now + Lease.RECONNECT_MILLIS));
         }
         if (broker.isMaster()) {
-            markUnregisteredTopics(topics, scope, sender);
-            awaitsRepetition =
-                    scope.kind() == RegistrationScope.Kind.PART || tables.tableRounds.containsKey(broker.brokerName());
+            tables.shownTables.put(broker.brokerName(), shown.after(scope.kind(), overlap));
+            markUnregisteredTopics(new Arrival(topics, overlap, scope, sender));
+            boolean mayProveWhole = scope.mayBePart() && overlap.builtInTopics() != 0;
+            awaitsRepetition = mayProveWhole || tables.tableRounds.containsKey(broker.brokerName());
         }
         if (topics.skipped().isPresent()) {
             tables.registrationCache.markIncomplete(broker);
@@ -348,14 +355,14 @@ final class RegisterBrokerOperation {
         return newVersions > 1 ? Sender.VERSION_SKIPPED : Sender.CHANGED;
     }
 
-    private void markUnregisteredTopics(RegistrationTopicWriter topics, RegistrationScope scope, Sender sender) {
+    private void markUnregisteredTopics(Arrival arrival) {
         UnregisteredTopics unregistered = new UnregisteredTopics(tables, transaction, broker.brokerName(), now);
         if (holder == null) {
-            unregistered.masterEntered(topics, scope, hasActingMasters);
-        } else if (sender.hasReturned()) {
-            unregistered.masterReturned(topics, scope, sender, hasActingMasters && !holder.hasRegisteredHere());
+            unregistered.masterEntered(arrival, hasActingMasters);
+        } else if (arrival.sender().hasReturned()) {
+            unregistered.masterReturned(arrival, hasActingMasters && !holder.hasRegisteredHere());
         } else {
-            unregistered.masterRegistered(topics, scope, sender);
+            unregistered.masterRegistered(arrival);
         }
     }
 

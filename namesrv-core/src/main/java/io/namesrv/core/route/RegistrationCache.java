@@ -27,13 +27,13 @@ final class RegistrationCache {
      *
      * @param sizes first topic of a registration → number of topics in the registration
      */
-    private record Parts(String brokerAddr, Map<String, Integer> sizes) {}
+    private record Writes(String brokerAddr, Map<String, Integer> sizes) {}
 
     /** broker name → address → last registration. */
     private final Map<String, Map<String, CachedRegistration>> byGroup = new HashMap<>();
 
-    /** broker name → the parts of the member that has written the topics of the group last. */
-    private final Map<String, Parts> parts = new HashMap<>();
+    /** broker name → the writes of the member that has written the topics of the group last. */
+    private final Map<String, Writes> writes = new HashMap<>();
 
     /** The brokers whose last registration was written only in part. */
     private final Set<BrokerKey> incomplete = new HashSet<>();
@@ -71,26 +71,25 @@ final class RegistrationCache {
     /**
      * Records that the topics of a registration are being written.
      *
-     * <p>Apache's NameServer ignores changed topics if the data version is unchanged. However, a broker can send its
-     * topics in several registrations with the same version: in parts ({@code enableSplitRegistration}), or first a
-     * single changed topic and then all topics. Each such registration is new and must be written. The parts contain
-     * different topics, so the first topic identifies a part.
+     * <p>Apache's NameServer ignores changed topics if the data version is unchanged. However, a broker can send several
+     * registrations with one version: lists of concurrently changed topics, and then its whole table. Each of them is new
+     * and must be written. The first topic and the size identify such a registration.
      *
      * @param sameVersion whether the broker's previous registration had the same data version
      * @return whether the broker has already registered these topics with this data version
      */
-    boolean recordPart(Registration registration, boolean sameVersion) {
+    boolean recordWrite(Registration registration, boolean sameVersion) {
         Broker broker = registration.broker();
         if (registration.table().size() != 1) { // a single topic is not the whole table
             incomplete.remove(BrokerKey.of(broker));
         }
-        Map<String, Integer> sizes = parts.compute(
+        Map<String, Integer> sizes = writes.compute(
                         broker.brokerName(),
                         (name, current) -> current != null
                                         && sameVersion
                                         && current.brokerAddr().equals(broker.brokerAddr())
                                 ? current
-                                : new Parts(broker.brokerAddr(), new HashMap<>(2)))
+                                : new Writes(broker.brokerAddr(), new HashMap<>(2)))
                 .sizes();
         List<TopicConfig> topics = registration.table().topics();
         if (topics.isEmpty()) {
@@ -105,8 +104,8 @@ final class RegistrationCache {
     }
 
     /** Forgets the registrations that wrote a group's topics, because something else has changed these topics. */
-    void forgetParts(String brokerName) {
-        parts.remove(brokerName);
+    void forgetWrites(String brokerName) {
+        writes.remove(brokerName);
     }
 
     /** Records that the tables need a broker's whole table, so that a repeated registration is written again. */
@@ -122,7 +121,7 @@ final class RegistrationCache {
     /** Forgets what a broker has written. */
     void remove(Broker broker) {
         incomplete.remove(BrokerKey.of(broker));
-        parts.computeIfPresent(
+        writes.computeIfPresent(
                 broker.brokerName(),
                 (name, current) -> current.brokerAddr().equals(broker.brokerAddr()) ? null : current);
     }

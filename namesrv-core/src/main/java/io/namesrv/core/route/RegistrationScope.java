@@ -1,31 +1,27 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.Omission;
-import io.namesrv.core.data.Registration;
-import io.namesrv.core.data.Registration.Broker;
-import io.namesrv.core.data.TopicKind;
-import io.namesrv.core.data.TopicQueueEntry;
-import java.util.List;
-
 /**
- * How much of a broker's topic table a registration contains. The request does not say so. A broker registers its whole
- * table periodically, in several parts with {@code enableSplitRegistration}, and lists of changed topics in between.
+ * How much of a broker's topic table a registration contains. The request does not say so.
  *
- * <p>The evidence is the <i>built-in topics</i>, which every broker creates at its start. A list has none of them, a
- * whole table has all, and each of them is in exactly one part.
+ * <p>A broker registers its whole table periodically, and lists of changed topics in between. With
+ * {@code enableSplitRegistration}, it sends the table in parts of {@code splitRegistrationSize} topics, followed by the
+ * smaller rest, which can be empty. <b>Each part has a new data version.</b> The topics come in the order of the broker's
+ * hash table, which changes whenever that table doubles.
  *
- * @param builtInTopics one bit for each built-in topic in the registration; 0 if it contains all topics of its group
+ * <p>The main evidence is the <i>built-in topics</i>, which every broker creates at its start. A list has none of them, a
+ * whole table has all, and each of them is in exactly one part. One part can happen to have them all.
+ *
+ * @param waitMillis the time after which the omissions count as confirmed if the master sends nothing more; 0 for never
  */
-record RegistrationScope(Kind kind, int builtInTopics) {
+record RegistrationScope(Kind kind, long waitMillis) {
 
     enum Kind {
         WHOLE_TABLE,
-        /** One of several parts. */
+        /** The whole table, or a part that has all built-in topics. */
+        UNDECIDED,
         PART,
-        /** A list of changed topics, or a small part without built-in topics. */
-        CHANGED_TOPICS,
-        /** Probably the whole table, but it can be a part that happens to have all built-in topics. */
-        UNDECIDED
+        /** A list of changed topics, or a last part that looks like one. */
+        CHANGED_TOPICS
     }
 
     /** How the sender relates to the previous broker with its ID. */
@@ -34,7 +30,7 @@ record RegistrationScope(Kind kind, int builtInTopics) {
         UNCHANGED,
         /** The same broker on the same connection, with the next data version. */
         CHANGED,
-        /** The same, but with a gap in the data versions. Each part has its own version, so a part may be missing. */
+        /** The same, but with a gap in the data versions, so a part may be missing. */
         VERSION_SKIPPED,
         /** A new broker, or one whose earlier registrations this server may have missed. */
         RETURNED,
@@ -46,64 +42,90 @@ record RegistrationScope(Kind kind, int builtInTopics) {
         }
     }
 
-    /** The default of {@code splitRegistrationSize}. Every part but the last has exactly this size. */
+    /**
+     * What the earlier registrations of a group's master have shown.
+     *
+     * @param size the number of topics in its largest part if it splits its table, and otherwise in its latest table
+     */
+    record Shown(boolean splits, int size) {
+        static final Shown NOTHING = new Shown(false, 0);
+
+        /** A master that returns can have another table, but normally has the same settings. */
+        Shown to(Sender sender) {
+            return sender.hasReturned() && !splits ? NOTHING : this;
+        }
+
+        Shown after(Kind kind, TableOverlap table) {
+            if (kind == Kind.CHANGED_TOPICS) {
+                return this;
+            }
+            return kind == Kind.PART ? new Shown(true, Math.max(size, table.size())) : new Shown(false, table.size());
+        }
+    }
+
+    /** The default of {@code splitRegistrationSize}. */
     private static final int DEFAULT_PART_TOPICS = 800;
 
     /** Smaller parts are unusual. A broker with a new store has about 15 topics. */
-    private static final int USUAL_PART_TOPICS_MIN = 100;
+    static final int USUAL_PART_TOPICS_MIN = 100;
 
-    /** Classifies a registration whose topics are already written. */
-    static RegistrationScope of(
-            RouteTables tables, Registration registration, RegistrationTopicWriter topics, Sender sender) {
-        int size = registration.table().size();
-        if (topics.coversGroup()) {
-            return new RegistrationScope(Kind.WHOLE_TABLE, 0);
-        } else if (size <= 1) {
-            return new RegistrationScope(Kind.CHANGED_TOPICS, 0);
+    /** A master that returns sends its parts within this time, unless another name server hangs. */
+    static final long NEXT_PART_MILLIS = 3_000;
+
+    /** Longer than the usual period of registrations, and than the 24 seconds by which a hung name server delays a part. */
+    static final long USUAL_PERIOD_MILLIS = 35_000;
+
+    /** Longer than any period of registrations, which brokers limit to 60 seconds. */
+    static final long LONGEST_PERIOD_MILLIS = 65_000;
+
+    private static final RegistrationScope PART = new RegistrationScope(Kind.PART, 0);
+    private static final RegistrationScope CHANGED_TOPICS = new RegistrationScope(Kind.CHANGED_TOPICS, 0);
+
+    /** Classifies a registration. The first row that applies decides. */
+    static RegistrationScope of(TableOverlap table, Sender sender, Shown shown) {
+        boolean returned = sender.hasReturned();
+        boolean smallReturn = returned && table.size() < USUAL_PART_TOPICS_MIN;
+        boolean sizeOfFullPart =
+                table.size() == DEFAULT_PART_TOPICS || (shown.splits() && table.size() == shown.size());
+        boolean smallerThanShown = table.size() < shown.size();
+
+        if (table.builtInTopics() == 0) {
+            // A list is smaller than the table, and rarely has a topic for which the server still waits.
+            return smallerThanShown && !table.hasAwaitedTopic() ? CHANGED_TOPICS : PART;
+        } else if (table.omitsBuiltInTopic()) {
+            return PART;
+        } else if (table.coversGroup()) {
+            return whole(USUAL_PERIOD_MILLIS);
+        } else if (sender == Sender.UNCHANGED) {
+            return whole(USUAL_PERIOD_MILLIS); // a part has a new data version
+        } else if (!returned && table.repeatsAllRegistered()) {
+            return whole(USUAL_PERIOD_MILLIS); // a part omits the topics of the other parts
+        } else if (sizeOfFullPart) {
+            return PART;
+        } else if (smallReturn && sender == Sender.NEW_STORE) {
+            return whole(NEXT_PART_MILLIS);
+        } else if (smallReturn && table.hasOnlyInternalTopics()) {
+            return whole(table.omitsSystemTopic() ? USUAL_PERIOD_MILLIS : NEXT_PART_MILLIS); // an empty store
+        } else if (smallerThanShown && shown.splits()) {
+            return PART; // the last one
+        } else if (smallerThanShown) {
+            return whole(USUAL_PERIOD_MILLIS); // a master begins to split only when its table grows
+        } else if (smallReturn && !table.omitsSystemTopic()) {
+            return undecided(NEXT_PART_MILLIS); // a last part is at most half of a table, so it would omit some
         }
-        Broker broker = registration.broker();
-        int contained = 0;
-        boolean lacksBuiltIn = false;
-        List<String> names = builtInTopicsOf(broker);
-        for (int i = 0; i < names.size(); i++) {
-            if (topics.contains(names.get(i))) {
-                contained |= 1 << i;
-            } else {
-                TopicQueueEntry queue = tables.topicQueueTable.find(names.get(i), broker.brokerName());
-                lacksBuiltIn |= queue != null && queue.omission() != Omission.CONFIRMED;
-            }
-        }
-        boolean small = size < USUAL_PART_TOPICS_MIN;
-        Kind kind;
-        if (contained == 0 && (lacksBuiltIn || !sender.hasReturned())) {
-            kind = small ? Kind.CHANGED_TOPICS : Kind.PART;
-        } else if (lacksBuiltIn || (size == DEFAULT_PART_TOPICS && sender != Sender.UNCHANGED)) {
-            kind = Kind.PART; // each part has a new data version
-        } else if (contained != 0 && small && sender.hasReturned()) {
-            // A new store lacks the system topics that a transaction, a proxy or an operator has created.
-            kind = sender == Sender.NEW_STORE || !lacksSystemTopic(topics) ? Kind.WHOLE_TABLE : Kind.UNDECIDED;
-        } else {
-            kind = Kind.UNDECIDED;
-        }
-        return new RegistrationScope(kind, contained);
+        return undecided(LONGEST_PERIOD_MILLIS);
     }
 
-    private static List<String> builtInTopicsOf(Broker broker) {
-        return List.of(
-                broker.brokerName(),
-                broker.clusterName(),
-                "SELF_TEST_TOPIC",
-                "BenchmarkTest",
-                "OFFSET_MOVED_EVENT",
-                "SCHEDULE_TOPIC_XXXX");
+    private static RegistrationScope whole(long waitMillis) {
+        return new RegistrationScope(Kind.WHOLE_TABLE, waitMillis);
     }
 
-    private static boolean lacksSystemTopic(RegistrationTopicWriter topics) {
-        return topics.missingTopics().stream().anyMatch(entry -> TopicKind.of(entry.topic()) == TopicKind.SYSTEM);
+    private static RegistrationScope undecided(long waitMillis) {
+        return new RegistrationScope(Kind.UNDECIDED, waitMillis);
     }
 
-    /** Returns whether the broker probably lacks the topics that the registration does not contain. */
-    boolean seemsWhole() {
+    /** Returns whether the broker may lack the topics that the registration does not contain. */
+    boolean mayBeWhole() {
         return kind == Kind.WHOLE_TABLE || kind == Kind.UNDECIDED;
     }
 

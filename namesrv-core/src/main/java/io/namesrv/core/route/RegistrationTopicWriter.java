@@ -2,7 +2,6 @@ package io.namesrv.core.route;
 
 import io.namesrv.core.data.ActingMasterSupport;
 import io.namesrv.core.data.LimitExceeded;
-import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.Registration;
@@ -70,6 +69,8 @@ final class RegistrationTopicWriter {
     /** The value of {@link BrokerTopics#changes} during the comparison. */
     private long comparedChanges;
 
+    private TableOverlap.Counts counts = new TableOverlap.Counts();
+
     /** Whether each topic must be checked against the limits. */
     private boolean nearLimit;
 
@@ -94,17 +95,26 @@ final class RegistrationTopicWriter {
 
     /** Finds the topics that differ from the tables. Without a comparison, {@link #write} checks every topic. */
     RegistrationTopicWriter compare() {
-        if (tables.masterOf(brokerName, registration.broker().brokerId()).isPresent()) {
-            return this; // a slave normally writes no topics while its master is registered
+        // A slave normally writes no topics while its master is registered.
+        if (tables.masterOf(brokerName, registration.broker().brokerId()).isEmpty()) {
+            compareWith(tables.topicQueueTable.topicsOf(brokerName));
         }
-        ownTopics = tables.topicQueueTable.topicsOf(brokerName);
-        if (ownTopics == null) {
-            return this;
+        return this;
+    }
+
+    private void compareWith(@Nullable BrokerTopics group) {
+        ownTopics = group;
+        counts = new TableOverlap.Counts();
+        if (group == null) {
+            return;
         }
-        comparedChanges = ownTopics.changes();
+        comparedChanges = group.changes();
         for (int i = 0; i < hashes.length; i++) {
-            TopicEntry entry = ownTopics.entries().get(topics.get(i).topicName(), hashes[i]);
+            TopicEntry entry = group.entries().get(topics.get(i).topicName(), hashes[i]);
             TopicQueueEntry current = entry == null ? null : finder.in(entry);
+            if (current != null) {
+                counts.add(current);
+            }
             if (current == null
                     || !current.isRegistered()
                     || current.permInDoubt()
@@ -113,7 +123,20 @@ final class RegistrationTopicWriter {
                 different.set(hashes[i] & FILTER_MASK);
             }
         }
-        return this;
+    }
+
+    /** Returns whether the topics of the broker are unchanged since the comparison. */
+    private boolean isComparedWith(@Nullable BrokerTopics group) {
+        return group != null && group == ownTopics && group.changes() == comparedChanges;
+    }
+
+    /** Counts the topics of the registration that the group has. Call it before {@link #write}. */
+    TableOverlap.Counts counts() {
+        BrokerTopics group = tables.topicQueueTable.topicsOf(brokerName);
+        if (!isComparedWith(group)) {
+            compareWith(group);
+        }
+        return counts;
     }
 
     /** Returns whether the registration contains a topic. */
@@ -125,20 +148,6 @@ final class RegistrationTopicWriter {
             }
         }
         return false;
-    }
-
-    /** Returns whether the group has only the topics of the registration. Call it after {@link #write}. */
-    boolean coversGroup() {
-        return skipped.isEmpty()
-                ? tables.topicQueueTable.topicCount(brokerName) <= topics.size()
-                : missingTopics().isEmpty();
-    }
-
-    /** Returns false if all {@link #missingTopics} have an {@link Omission} already. Call it after {@link #write}. */
-    boolean mayOmitUnmarkedTopics() {
-        BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
-        return current != null
-                && (skipped.isPresent() || current.entries().size() - current.markedTopics() > topics.size());
     }
 
     /** Returns the topics of the broker that the registration does not contain. */
@@ -188,7 +197,7 @@ final class RegistrationTopicWriter {
     private void writeTopics(RouteTransaction transaction, Existing existing) {
         // If the topics of the broker have changed since the comparison, all topics count as different.
         BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
-        boolean compared = current != null && current == ownTopics && current.changes() == comparedChanges;
+        boolean compared = isComparedWith(current);
         ownTopics = current;
         IntPredicate hadRoute = nearLimit ? tables.removed.topicsOf(brokerName) : hash -> true;
         IntStream.Builder returning = IntStream.builder();

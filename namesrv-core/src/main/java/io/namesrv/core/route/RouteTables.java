@@ -84,6 +84,9 @@ final class RouteTables {
     /** group → the wait for the whole table of its master, see {@link UnregisteredTopics}. */
     final Map<String, TableRound> tableRounds = new HashMap<>();
 
+    /** group → what the registrations of its master have shown. */
+    final Map<String, RegistrationScope.Shown> shownTables = new HashMap<>();
+
     /** See {@link RouteInfoManager#markChanges}. */
     long markChanges;
 

@@ -265,6 +265,7 @@ final class RouteTransaction {
         tables.brokerAddrTable.remove(brokerName);
         tables.restoredQueueDeadlines.remove(brokerName);
         tables.tableRounds.remove(brokerName);
+        tables.shownTables.remove(brokerName);
         tables.groupsVersion = version;
         removeFromIndex(tables.clusterAddrTable, group.cluster(), brokerName);
         for (String topic : List.copyOf(tables.mappedTopicsOfBroker.getOrDefault(brokerName, Set.of()))) {
@@ -347,11 +348,10 @@ final class RouteTransaction {
      * recorded.
      *
      * @param before the current queues on that broker; null if the broker does not have the topic
-     * @return whether the queues differ
      */
-    boolean putQueue(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after) {
+    void putQueue(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after) {
         if (after.equals(before)) {
-            return false;
+            return;
         }
         if (before != null && before.isVisiblyEqual(after)) {
             tables.topicQueueTable.put(entry, before, after, entry.version());
@@ -360,7 +360,6 @@ final class RouteTransaction {
             TopicQueueEntry written = tables.topicQueueTable.put(entry, before, after, version);
             record(after.brokerName(), new QueueEdit(entry.topic(), Optional.ofNullable(before), Optional.of(written)));
         }
-        return true;
     }
 
     /**

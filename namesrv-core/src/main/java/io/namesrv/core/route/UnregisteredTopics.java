@@ -13,13 +13,13 @@ import io.namesrv.core.route.TableRound.Protection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Marks the topics of one group that its master has not registered. {@link RegistrationTopicWriter} removes the mark
- * when the master registers a topic. One registration proves little, so an {@link Omission} is only suspected until its
+ * when the master registers a topic. One registration proves little, so an {@link Omission} is confirmed only when its
  * {@link TableRound} ends.
  *
  * <p>A group is read-only while a slave acts as master. The topics that the next master omits stay so, as in NameServer
@@ -27,14 +27,12 @@ import org.jspecify.annotations.Nullable;
  * then creates the topic again.
  */
 final class UnregisteredTopics {
-    /** A master that returns registers its whole table. Further parts normally follow within this time. */
-    private static final long RETURN_MILLIS = 3_000;
-
-    /**
-     * Longer than the usual period of registrations, so that the next one can end a suspicion. Also longer than the 24
-     * seconds that a broker waits after each part while another name server hangs.
-     */
-    private static final long CONFIRMATION_MILLIS = 35_000;
+    /** A classified registration of the master. Its topics are already written. */
+    record Arrival(RegistrationTopicWriter topics, TableOverlap overlap, RegistrationScope scope, Sender sender) {
+        boolean isWholeTable() {
+            return scope.kind() == Kind.WHOLE_TABLE;
+        }
+    }
 
     private final RouteTables tables;
     private final RouteTransaction transaction;
@@ -53,12 +51,12 @@ final class UnregisteredTopics {
      *
      * @param endsActing whether a slave has acted as master until now
      */
-    void masterEntered(RegistrationTopicWriter topics, RegistrationScope scope, boolean endsActing) {
-        boolean createsTopics = createsTopics(scope, topics);
-        startRound(topics, scope, endsActing ? Protection.APPLIED : Protection.NONE, (entry, queue) -> {
+    void masterEntered(Arrival arrival, boolean endsActing) {
+        boolean createsTopics = createsTopics(arrival);
+        startRound(arrival, endsActing ? Protection.APPLIED : Protection.NONE, (entry, queue) -> {
             boolean withheld = endsActing && (!createsTopics || hasOtherWriter(entry));
             // The registration of a new master ends the permission changes of operators.
-            return (withheld ? queue.asDeclared() : queue).withOmission(suspicion(queue, scope), withheld);
+            return (withheld ? queue.asDeclared() : queue).withOmission(omissionAfter(arrival, queue), withheld);
         });
     }
 
@@ -68,78 +66,66 @@ final class UnregisteredTopics {
      * @param mayEndActing whether a slave may have acted as master while this server did not hear the group. Usually, only
      *     this server has restarted, and the registration can be any part. The topics therefore stay writable for now.
      */
-    void masterReturned(RegistrationTopicWriter topics, RegistrationScope scope, Sender sender, boolean mayEndActing) {
+    void masterReturned(Arrival arrival, boolean mayEndActing) {
         TableRound previous = tables.tableRounds.get(group);
         Protection protection = previous == null ? Protection.NONE : previous.protection();
-        // A restored entry needs no mark while parts arrive, because it counts as unregistered anyway.
-        startRound(
-                topics,
-                scope,
-                mayEndActing ? Protection.PENDING : protection,
-                (entry, queue) -> queue.restored() && !scope.seemsWhole()
-                        ? queue
-                        : queue.withOmission(suspicion(queue, scope), queue.withheld()));
-        if (mayEndActing && sender == Sender.NEW_STORE && scope.kind() == Kind.WHOLE_TABLE) {
+        startRound(arrival, mayEndActing ? Protection.PENDING : protection, (entry, queue) -> mark(arrival, queue));
+        if (mayEndActing && arrival.sender() == Sender.NEW_STORE && arrival.isWholeTable()) {
             withhold(Protection.PENDING);
         }
     }
 
     private void startRound(
-            RegistrationTopicWriter topics,
-            RegistrationScope scope,
-            Protection protection,
-            BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> mark) {
+            Arrival arrival, Protection protection, BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> mark) {
         tables.tableRounds.remove(group);
-        if (topics.coversGroup()) {
+        if (arrival.overlap().coversGroup()) {
             return;
         }
-        update(topics.missingTopics(), mark);
-        OptionalLong deadline = scope.seemsWhole() ? OptionalLong.of(now + CONFIRMATION_MILLIS) : OptionalLong.empty();
-        if (scope.kind() == Kind.WHOLE_TABLE) {
-            deadline = OptionalLong.of(now + RETURN_MILLIS);
-            tables.restoredQueueDeadlines.replace(group, now + RETURN_MILLIS);
+        update(arrival.topics().missingTopics(), mark);
+        if (arrival.scope().waitMillis() == RegistrationScope.NEXT_PART_MILLIS) {
+            tables.restoredQueueDeadlines.replace(group, now + RegistrationScope.NEXT_PART_MILLIS);
         }
         tables.tableRounds.put(
-                group, TableRound.start(protection).continuedBy(scope).withDeadline(deadline));
-    }
-
-    /** A part does not show whether the master still lacks a topic. */
-    private static Omission suspicion(TopicQueueEntry queue, RegistrationScope scope) {
-        if (scope.seemsWhole()) {
-            return queue.omission() == Omission.CONFIRMED ? Omission.CONFIRMED : Omission.SUSPECTED;
-        }
-        return queue.omission().isLikely() ? Omission.SUSPECTED : Omission.AWAITED;
+                group,
+                TableRound.start(protection, arrival.scope(), arrival.overlap().builtInTopics(), now));
     }
 
     /** Applies a later registration of the master. Reads the topics of the group only in a round, or to start one. */
-    void masterRegistered(RegistrationTopicWriter topics, RegistrationScope scope, Sender sender) {
-        TableRound round = tables.tableRounds.remove(group);
-        if (topics.coversGroup()) {
+    void masterRegistered(Arrival arrival) {
+        TableRound previous = tables.tableRounds.remove(group);
+        if (arrival.overlap().coversGroup()) {
             return;
         }
-        if (round != null && sender == Sender.VERSION_SKIPPED) {
-            round = round.withGap();
+        int builtInTopics = arrival.overlap().builtInTopics();
+        Optional<TableRound> round = Optional.empty();
+        if (previous != null) {
+            round = previous.after(arrival.scope(), builtInTopics, arrival.sender(), now);
+            if (round.isEmpty()) {
+                confirm();
+                withhold(previous.protection());
+            }
         }
-        if (round != null && round.isCompletedBy(scope)) {
-            confirm();
-            withhold(round.protection());
-            round = null;
+        if (arrival.scope().mayBeWhole()
+                && (round.isPresent() || arrival.overlap().omitsRegisteredTopic())) {
+            update(arrival.topics().missingTopics(), (entry, queue) -> mark(arrival, queue));
+            round = round.or(() -> Optional.of(TableRound.start(Protection.NONE, arrival.scope(), builtInTopics, now)));
         }
-        boolean omitsNewTopics = scope.seemsWhole()
-                && (round != null || topics.mayOmitUnmarkedTopics())
-                && suspect(topics.missingTopics());
-        if (round != null || omitsNewTopics) {
-            TableRound open = round == null ? TableRound.start(Protection.NONE) : round;
-            tables.tableRounds.put(group, open.continuedBy(scope).withDeadline(nextDeadline(open, scope, sender)));
-        }
+        round.filter(open -> hasUnregisteredTopics()).ifPresent(open -> tables.tableRounds.put(group, open));
     }
 
-    private OptionalLong nextDeadline(TableRound round, RegistrationScope scope, Sender sender) {
-        if (scope.kind() == Kind.PART) {
-            return OptionalLong.empty();
+    /** A restored entry needs no mark while parts can follow, because it counts as unregistered anyway. */
+    private static TopicQueueEntry mark(Arrival arrival, TopicQueueEntry queue) {
+        return queue.restored() && !arrival.isWholeTable()
+                ? queue
+                : queue.withOmission(omissionAfter(arrival, queue), queue.withheld());
+    }
+
+    /** Only a whole table raises a suspicion. A part of a returning master leaves an earlier confirmation in doubt. */
+    private static Omission omissionAfter(Arrival arrival, TopicQueueEntry queue) {
+        if (queue.omission().isConfirmed() && arrival.scope().mayBeWhole()) {
+            return Omission.CONFIRMED;
         }
-        boolean mayBeSmallPart = round.deadline().isPresent() && sender != Sender.UNCHANGED;
-        return scope.seemsWhole() || mayBeSmallPart ? OptionalLong.of(now + CONFIRMATION_MILLIS) : round.deadline();
+        return queue.omission().isLikely() || arrival.isWholeTable() ? Omission.SUSPECTED : Omission.AWAITED;
     }
 
     /** Returns the groups whose {@link TableRound#deadline} has passed. */
@@ -150,21 +136,11 @@ final class UnregisteredTopics {
                 .toList();
     }
 
-    /** Confirms the omissions of an overdue group. Time proves nothing, so only a complete round withholds topics. */
+    /** Confirms the omissions of an overdue group. */
     void deadlinePassed() {
-        TableRound round = Objects.requireNonNull(tables.tableRounds.remove(group));
         confirm();
-        if (round.protection() != Protection.NONE) {
-            tables.tableRounds.put(group, round.withDeadline(OptionalLong.empty()));
-        }
-    }
-
-    /** Returns whether any topic was not suspected before. */
-    private boolean suspect(List<TopicEntry> missing) {
-        return update(
-                missing,
-                (entry, queue) ->
-                        queue.omission().isLikely() ? queue : queue.withOmission(Omission.SUSPECTED, queue.withheld()));
+        tables.tableRounds.computeIfPresent(
+                group, (name, round) -> round.afterDeadline().orElse(null));
     }
 
     private void confirm() {
@@ -183,28 +159,31 @@ final class UnregisteredTopics {
 
     /** Also changes the restored topics, which the master has not registered either. */
     private void updateUnregistered(BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> change) {
-        BrokerTopics topics = tables.topicQueueTable.topicsOf(group);
-        if (topics != null && (topics.markedTopics() > 0 || tables.topicQueueTable.restored() > 0)) {
+        if (hasUnregisteredTopics()) {
             update(
                     tables.topicQueueTable.entriesOf(group),
                     (entry, queue) -> queue.isRegistered() ? queue : change.apply(entry, queue));
         }
     }
 
-    /** Changes the queues of the group in these topics, and returns whether any of them differ. */
-    private boolean update(List<TopicEntry> entries, BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> change) {
+    private boolean hasUnregisteredTopics() {
+        BrokerTopics topics = tables.topicQueueTable.topicsOf(group);
+        return topics != null && topics.registeredTopics() < topics.entries().size();
+    }
+
+    /** Changes the queues of the group in these topics. */
+    private void update(List<TopicEntry> entries, BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> change) {
         BrokerTopics.Finder finder = new BrokerTopics.Finder(group);
-        boolean changed = false;
         for (TopicEntry entry : entries) {
             TopicQueueEntry current = Objects.requireNonNull(finder.in(entry));
-            changed |= transaction.putQueue(entry, current, change.apply(entry, current));
+            transaction.putQueue(entry, current, change.apply(entry, current));
         }
-        return changed;
     }
 
     /** If the template is likely to follow in another registration, the template that the group already has decides. */
-    private boolean createsTopics(RegistrationScope scope, RegistrationTopicWriter topics) {
-        return template() != null && (!scope.seemsWhole() || topics.contains(TopicKind.AUTO_CREATE_TOPIC));
+    private boolean createsTopics(Arrival arrival) {
+        return template() != null
+                && (!arrival.scope().mayBeWhole() || arrival.topics().contains(TopicKind.AUTO_CREATE_TOPIC));
     }
 
     /** Returns the group's queues of the topic from which brokers create topics, if its permission allows that. */

@@ -150,7 +150,7 @@ class RegistrationTopicWriterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void change_in_the_second_part_of_a_split_registration_is_written(boolean warmRestart) {
+    void change_in_a_second_list_with_the_same_version_is_written(boolean warmRestart) {
         tables.register(master().topics(topic("a"), topic("b")));
         tables.register(master().topics(topic("c"), topic("d")));
         RouteInfoManager routes = tables.routes;
@@ -444,7 +444,7 @@ class RegistrationTopicWriterTest {
     }
 
     @Test
-    void second_part_with_the_same_version_updates_changed_mappings() {
+    void other_registration_with_the_same_version_updates_changed_mappings() {
         tables.register(master().mappings(mapping("orders", BROKER, 5)));
 
         tables.register(master().topics(TBW102, ORDERS).mappings(mapping("orders", BROKER, 6)));
@@ -638,11 +638,11 @@ class RegistrationTopicWriterTest {
     void registration_that_was_written_in_part_is_written_again() {
         Registration registration = master().build();
         RegistrationCache cache = new RegistrationCache();
-        cache.recordPart(registration, false);
-        assertThat(cache.recordPart(registration, true)).isTrue();
+        cache.recordWrite(registration, false);
+        assertThat(cache.recordWrite(registration, true)).isTrue();
 
         cache.markIncomplete(registration.broker());
 
-        assertThat(cache.recordPart(registration, true)).isFalse();
+        assertThat(cache.recordWrite(registration, true)).isFalse();
     }
 }

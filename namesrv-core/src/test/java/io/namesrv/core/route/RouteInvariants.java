@@ -3,7 +3,6 @@ package io.namesrv.core.route;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
@@ -154,15 +153,19 @@ public final class RouteInvariants {
         }
         require(bytes == tables.bytes(), "wrong estimated heap usage, difference in bytes", tables.bytes() - bytes);
         tables.topicQueueTable.byBroker.forEach((group, topics) -> {
-            long marked = topics.entries().stream()
-                    .filter(entry -> Objects.requireNonNull(entry.find(group)).omission() != Omission.NONE)
+            long registered = topics.entries().stream()
+                    .filter(entry -> Objects.requireNonNull(entry.find(group)).isRegistered())
                     .count();
-            require(marked == topics.markedTopics(), "wrong number of marked topics, expected", marked);
+            require(registered == topics.registeredTopics(), "wrong number of registered topics, expected", registered);
         });
         require(
                 tables.brokerAddrTable.keySet().containsAll(tables.tableRounds.keySet()),
                 "round outlives its group",
                 tables.tableRounds);
+        require(
+                tables.brokerAddrTable.keySet().containsAll(tables.shownTables.keySet()),
+                "size of a table outlives its group",
+                tables.shownTables);
         require(restored == tables.topicQueueTable.restored(), "wrong number of restored queues, expected", restored);
     }
 

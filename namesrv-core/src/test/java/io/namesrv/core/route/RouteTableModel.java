@@ -53,7 +53,7 @@ final class RouteTableModel {
         boolean provisional;
 
         /** The first topic of each registration with the current data version → the number of topics. */
-        final Map<String, Integer> parts = new TreeMap<>();
+        final Map<String, Integer> writes = new TreeMap<>();
 
         /** Whether the broker was restored from a snapshot.  */
         boolean restored;
@@ -110,12 +110,12 @@ final class RouteTableModel {
         }
 
         /** Returns whether the broker has registered these topics before. */
-        boolean recordPart(List<TopicConfig> topics) {
+        boolean recordWrite(List<TopicConfig> topics) {
             if (topics.isEmpty()) {
                 return false;
             }
-            int previousSize = parts.getOrDefault(topics.get(0).topicName(), 0);
-            parts.put(topics.get(0).topicName(), Math.max(previousSize, topics.size()));
+            int previousSize = writes.getOrDefault(topics.get(0).topicName(), 0);
+            writes.put(topics.get(0).topicName(), Math.max(previousSize, topics.size()));
             return previousSize >= topics.size();
         }
 
@@ -240,7 +240,7 @@ final class RouteTableModel {
         for (Member member : List.copyOf(members)) {
             if (member.name().equals(r.broker().brokerName()) && !member.cluster.equals(cluster)) {
                 member.cluster = cluster;
-                member.parts.clear();
+                member.writes.clear();
             }
         }
         previous.ifPresent(members::remove);
@@ -277,12 +277,12 @@ final class RouteTableModel {
                 if (mayHaveRestarted) {
                     topics.values().forEach(rows -> rows.computeIfPresent(name, (key, row) -> row.withMark(' ')));
                 }
-                members.stream().filter(p -> p.name().equals(name)).forEach(p -> p.parts.clear());
+                members.stream().filter(p -> p.name().equals(name)).forEach(p -> p.writes.clear());
                 if (sameVersion) {
-                    registered.parts.putAll(previous.get().parts);
+                    registered.writes.putAll(previous.get().writes);
                 }
                 writeTopics(
-                        r, !sameVersion, false, registered.recordPart(r.table().topics()), deleteMissing);
+                        r, !sameVersion, false, registered.recordWrite(r.table().topics()), deleteMissing);
             }
         }
         removeOrphans();
@@ -390,7 +390,7 @@ final class RouteTableModel {
             p.unheard = true;
             p.deadline = now + Math.min(p.timeout, 120_000);
             p.connection = ConnectionId.NONE;
-            p.parts.clear();
+            p.writes.clear();
         }
         topics.values()
                 .forEach(rows ->

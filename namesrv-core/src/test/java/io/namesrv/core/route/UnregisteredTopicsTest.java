@@ -82,10 +82,10 @@ final class UnregisteredTopicsTest {
     }
 
     @Test
-    void later_part_with_the_same_version_makes_its_topics_writable() {
+    void later_part_makes_its_topics_writable() {
         tables.register(actingMaster().topics(OWN, BILLS));
 
-        tables.register(actingMaster().topics(TBW102, ORDERS));
+        tables.register(actingMaster().version(NEXT_VERSION).topics(TBW102, ORDERS));
 
         assertThat(tables.perm("orders")).contains(6);
         assertThat(tables.perm("bills")).contains(6);
@@ -195,7 +195,7 @@ final class UnregisteredTopicsTest {
         QueryResults before = tables.queryAll();
         tables.routes.collectChanges(100);
         assertThat(entry.edits()).noneMatch(QueueEdit.class::isInstance);
-        assertThat(entry("orders").omission()).isEqualTo(Omission.SUSPECTED);
+        assertThat(entry("orders").omission()).isEqualTo(Omission.AWAITED);
 
         scanAfter(3_001);
         assertThat(entry("orders").omission()).isEqualTo(Omission.CONFIRMED);
@@ -270,6 +270,41 @@ final class UnregisteredTopicsTest {
 
         assertThat(tables.perm("orders")).contains(4);
         assertThat(tables.perm("bills")).contains(6);
+    }
+
+    @Test
+    void deadline_confirms_an_omission_but_withholds_no_topic() {
+        restartWith(OWN, ORDERS, BILLS);
+        tables.register(actingMaster().version(NEXT_VERSION).topics(OWN, BILLS));
+
+        scanAfter(65_001);
+
+        assertThat(entry("orders").omission()).isEqualTo(Omission.CONFIRMED);
+        assertThat(tables.perm("orders")).contains(6);
+    }
+
+    @Test
+    void topic_that_a_send_creates_again_does_not_delay_the_protection() {
+        restartWith(OWN, ORDERS, BILLS, topic("created"));
+        tables.register(actingMaster().version(counter(10)).topics(OWN, BILLS));
+        tables.register(actingMaster().version(counter(11)).topics(topic("created")));
+
+        tables.register(actingMaster().version(counter(11)).topics(OWN, BILLS, topic("created")));
+
+        assertThat(tables.perm("orders")).contains(4);
+    }
+
+    @Test
+    void master_that_has_split_its_table_is_suspected_immediately_if_it_returns_empty() {
+        tables.register(
+                actingMaster().version(counter(10)).topics(OWN, ORDERS, BILLS, topic("first")), OTHER_CONNECTION);
+        tables.register(actingMaster().version(counter(11)).topics(SELF_TEST, TBW102), OTHER_CONNECTION);
+        tables.routes.connectionClosed(Set.of(OTHER_CONNECTION), Lease.Close.BY_BROKER);
+
+        tables.register(actingMaster().topics(OWN, SELF_TEST));
+
+        assertThat(entry("orders").omission()).isEqualTo(Omission.SUSPECTED);
+        assertThat(tables.perm("orders")).contains(4);
     }
 
     @Test
@@ -359,13 +394,14 @@ final class UnregisteredTopicsTest {
     }
 
     @Test
-    void gap_before_the_first_part_does_not_delay_the_protection() {
-        restartWith(OWN, ORDERS, BILLS, SELF_TEST);
+    void gap_before_the_first_table_does_not_delay_the_protection() {
+        restartWith(OWN, ORDERS, BILLS);
         tables.register(actingMaster().version(counter(10)).topics(topic("new1"), topic("new2")));
-        tables.register(actingMaster().version(counter(12)).topics(OWN, BILLS));
-        tables.register(actingMaster().version(counter(13)).topics(SELF_TEST, topic("new1")));
+        RegistrationBuilder table =
+                actingMaster().version(counter(12)).topics(OWN, BILLS, topic("new1"), topic("new2"));
+        tables.register(table);
 
-        tables.register(actingMaster().version(counter(14)).topics(OWN, BILLS));
+        tables.register(table);
 
         assertThat(tables.perm("orders")).contains(4);
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Tests a broker that registers its topics in several requests, which all have the same data version ({@code
+ * Tests a broker that registers its topics in several requests, each with a new data version ({@code
  * enableSplitRegistration}, from 5.0 on).
  */
 @Tag("field")

@@ -356,6 +356,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         TestBroker master = broker(
                         1, IntStream.range(0, 120).mapToObj(i -> "t" + i).toArray(String[]::new))
                 .counter(2);
+        daemon.register(master);
 
         for (int i = 0; i < 3; i++) {
             daemon.register(master);

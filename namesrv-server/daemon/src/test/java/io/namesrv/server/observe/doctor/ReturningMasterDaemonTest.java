@@ -179,6 +179,7 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         daemon.register(
                 slave.with("enableActingMaster", false).topics(OWN, ORDERS, BILLS),
                 master.with("enableActingMaster", false).topics(OWN, BILLS));
+        scanAfter(3_001);
 
         JSONObject impact = http.json("/api/v1/impact?broker=b2");
 
@@ -360,7 +361,10 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
             scanAfter(20_000); // another name server hangs
             assertThat(problems()).noneMatch(line -> line.startsWith("topic_unavailable"));
         }
-        daemon.register(parts.get(0).counter(5));
+        for (int i = parts.size(); i <= 2 * parts.size(); i++) {
+            daemon.register(
+                    parts.get(i % parts.size()).counter(i + 1), slave.topics(OWN, SELF_TEST, ORDERS, BILLS, last));
+        }
 
         assertThat(perms(daemon, "last")).isEqualTo(Map.of("b1", 6));
         assertThat(problems()).startsWith(PROBLEM, REPAIR);

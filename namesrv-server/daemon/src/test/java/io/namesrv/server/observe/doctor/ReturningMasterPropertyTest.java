@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.RouteSnapshot;
+import io.namesrv.core.testing.BrokerTable;
 import io.namesrv.core.testing.HasLongRun;
 import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.support.ProblemsFixture;
@@ -30,8 +33,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays random histories of two groups, in which each member has its own store. After each periodic round, it compares
- * the routes and the printed repairs with these stores.
+ * Plays random histories of two groups, in which each member has its own store. After each registration and each
+ * step, no topic of a master may lose its write bit or be reported. After each periodic round, the test compares the
+ * routes and the printed repairs with the stores.
  */
 @HasLongRun
 final class ReturningMasterPropertyTest extends ProblemsFixture {
@@ -42,6 +46,7 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
     private final List<String> history = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private boolean starting;
+    private long periodMillis;
     private long timestamp = 1_700_000_000_000L;
 
     private static final class Member {
@@ -68,8 +73,8 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
         /** The size of a part; larger than any table if the brokers do not split. */
         final int partSize;
 
-        /** The order in which brokers send their topics. */
-        final List<String> order;
+        /** The topics that all members have. Further consumer groups make it grow beyond a doubling of its hash table. */
+        final BrokerTable common;
 
         final Set<String> readOnly = new TreeSet<>();
         final List<Member> members;
@@ -85,13 +90,12 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
             this.acting = random.nextInt(4) > 0;
             this.createsTopics = random.nextInt(3) == 0;
             this.forceRegister = random.nextBoolean();
-            this.partSize = random.nextBoolean() ? 2 + random.nextInt(6) : Integer.MAX_VALUE;
-            this.order = new ArrayList<>(TOPICS);
-            order.addAll(List.of(name, "c1", "SELF_TEST_TOPIC", "%RETRY%a", "%RETRY%b"));
+            this.partSize = random.nextInt(3) > 0 ? 2 + random.nextInt(25) : BrokerTable.UNSPLIT;
+            this.common = new BrokerTable("c1", name);
+            common.topics().addAll(List.of("%RETRY%a", "%RETRY%b"));
             if (createsTopics) {
-                order.add("TBW102");
+                common.topics().add("TBW102");
             }
-            Collections.shuffle(order, random);
             TOPICS.stream().filter(topic -> random.nextInt(4) == 0).forEach(readOnly::add);
             this.members =
                     List.of(new Member("10." + number + ".0.1:10911", 0), new Member("10." + number + ".0.2:10911", 1));
@@ -118,14 +122,10 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
         }
 
         List<List<String>> parts(Member member) {
-            List<String> table = order.stream()
-                    .filter(topic -> !TOPICS.contains(topic) || member.topics.contains(topic))
-                    .toList();
-            List<List<String>> parts = new ArrayList<>();
-            for (long start = 0; start < table.size(); start += partSize) {
-                parts.add(table.subList((int) start, (int) Math.min(table.size(), start + partSize)));
-            }
-            return parts;
+            BrokerTable table = new BrokerTable("c1", name);
+            table.topics().addAll(common.topics());
+            table.topics().addAll(member.topics);
+            return table.parts(partSize);
         }
 
         Optional<Integer> perm(String topic) {
@@ -134,6 +134,21 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
                     .filter(queues -> queues.brokerName().equals(name))
                     .map(QueueData::perm)
                     .findFirst();
+        }
+
+        boolean masterHas(String topic) {
+            return master().filter(master ->
+                            master.topics.contains(topic) || common.topics().contains(topic))
+                    .isPresent();
+        }
+
+        List<String> confirmedAsLacking() {
+            return daemon.routes().snapshot().topics().stream()
+                    .filter(topic -> topic.queues().stream()
+                            .anyMatch(
+                                    entry -> entry.brokerName().equals(name) && entry.omission() == Omission.CONFIRMED))
+                    .map(RouteSnapshot.Topic::topic)
+                    .toList();
         }
 
         boolean isWritable(String topic) {
@@ -158,6 +173,7 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
     void routes_and_repairs_follow_the_stores(int seed) throws Exception {
         Random random = new Random(seed * 7919L);
         daemon.with("routeSnapshotEnable", true).restart();
+        periodMillis = 10_000L * (1 + random.nextInt(6));
         for (int number = 1; number <= 2; number++) {
             Group group = new Group(number, random);
             groups.add(group);
@@ -167,6 +183,7 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
         }
         for (int step = 0; step < STEPS; step++) {
             play(groups.get(random.nextInt(2)), random);
+            assertOnlyLackingTopicsAreReported();
             if (random.nextInt(3) == 0) {
                 playRounds();
             }
@@ -182,6 +199,8 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
                 loseStore(member, random);
             }
             start(group, member, random.nextBoolean());
+        } else if (dice < 10) {
+            addConsumerGroup(group);
         } else if (dice < 35) {
             history.add("stop " + member.address);
             member.running = false;
@@ -244,6 +263,14 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
         group.lacked.remove(topic);
         change(first);
         register(group, first, List.of(topic));
+    }
+
+    private void addConsumerGroup(Group group) throws IOException {
+        String topic = "%RETRY%g" + group.common.topics().size();
+        history.add("create " + topic + " on " + group.name);
+        group.common.topics().add(topic);
+        group.members.forEach(this::change);
+        register(group, group.first().orElseThrow(), List.of(topic));
     }
 
     private void delete(Group group, String topic, boolean atNameServer) {
@@ -318,7 +345,7 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
     private void registerTable(Group group, Member member, int firstPart) throws IOException {
         List<List<String>> parts = group.parts(member);
         for (List<String> part : parts.subList(firstPart, parts.size())) {
-            if (group.partSize < Integer.MAX_VALUE) {
+            if (group.partSize < BrokerTable.UNSPLIT) {
                 change(member);
             }
             register(group, member, part);
@@ -344,6 +371,20 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
                         .toArray(Topic[]::new))
                 .register());
         assertThat(group.working()).as("after %s", history).containsAll(working);
+        if (!starting) {
+            assertThat(group.confirmedAsLacking()).as("after %s", history).noneMatch(group::masterHas);
+        }
+    }
+
+    private void assertOnlyLackingTopicsAreReported() throws Exception {
+        for (String problem : problems()) {
+            groups.stream()
+                    .filter(group -> problem.contains("The master of " + group.name + " no longer"))
+                    .forEach(group -> assertThat(TOPICS)
+                            .as("%s after %s", problem, history)
+                            .filteredOn(problem::contains)
+                            .noneMatch(group::masterHas));
+        }
     }
 
     private void playRound() throws IOException {
@@ -354,14 +395,14 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
                 String changed = daemon.request(group.broker(member).queryDataVersion())
                         .fields()
                         .get("changed");
-                if (group.forceRegister || group.partSize < Integer.MAX_VALUE || Boolean.parseBoolean(changed)) {
+                if (group.forceRegister || group.partSize < BrokerTable.UNSPLIT || Boolean.parseBoolean(changed)) {
                     registerTable(group, member, 0);
                 }
             }
         }
     }
 
-    /** A master whose first registration was incomplete needs a second round to show which topics it lacks. */
+    /** A master whose first registration was incomplete needs a second round to show which topics it lacks, and parts a third. */
     private void playRounds() throws Exception {
         playRound();
         for (Group group : groups) {
@@ -371,8 +412,12 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
                             .as("%s on %s after %s", topic, group.name, history)
                             .contains(group.declaredPerm(topic)));
         }
-        scanAfter(30_000);
-        playRound();
+        int further = groups.stream().allMatch(group -> group.partSize == BrokerTable.UNSPLIT) ? 1 : 2;
+        for (int round = 0; round < further; round++) {
+            scanAfter(periodMillis);
+            assertOnlyLackingTopicsAreReported();
+            playRound();
+        }
         for (Group group : groups) {
             if (group.master().isPresent() && !group.createsTopics) {
                 assertThat(group.lacked).as("%s after %s", group.name, history).noneMatch(group::isWritable);
