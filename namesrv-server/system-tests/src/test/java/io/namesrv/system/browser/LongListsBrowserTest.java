@@ -164,7 +164,8 @@ class LongListsBrowserTest {
         browser.click(".complete button");
 
         browser.awaitText("Copied 300 commands.");
-        assertThat(browser.clipboard().lines())
+        assertThat(browser.clipboard()).startsWith("# Create the topics on the broker.");
+        assertThat(browser.clipboard().lines().skip(1))
                 .map(line -> line.replaceFirst(
                         "^mqadmin updateTopic -n \\S+ -t (\\S+) .* -b "
                                 + numbered(299).addr() + "$",

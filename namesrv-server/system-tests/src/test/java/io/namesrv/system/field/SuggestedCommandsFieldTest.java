@@ -96,7 +96,7 @@ final class SuggestedCommandsFieldTest {
                     case SET_BROKER_PERMISSION -> this::readOnlyBroker;
                     case SET_BROKER_IP -> this::loopbackAddress;
                     case SET_NAMESRV_ADDR -> this::brokerThatLacksAServer;
-                    case PUT_KEY -> () -> differentKey("updateKvConfig", " -v 'a=1,b/2;c'");
+                    case PUT_KEY -> () -> differentKey("updateKvConfig", " -v '{\"a\": \"1,b/2;c $x\"}'");
                     case DELETE_KEY -> () -> differentKey("deleteKvConfig", "");
                     case ALIGN_SETTING -> this::differentSetting;
                     case ENABLE_REPAIR -> this::brokerThatLeftAServer;

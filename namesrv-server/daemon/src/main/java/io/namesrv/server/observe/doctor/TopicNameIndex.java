@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -115,7 +115,7 @@ final class TopicNameIndex {
 
     List<String> similarTo(String name) {
         String plain = SimilarTopics.plain(name);
-        Set<String> candidates = new LinkedHashSet<>(containing.getOrDefault(name, List.of()));
+        Set<String> candidates = new HashSet<>(containing.getOrDefault(name, List.of()));
         candidates.addAll(byBareName.getOrDefault(SimilarTopics.withoutNamespace(plain), List.of()));
         byPrefix.forEachWithin(plain, candidates::add);
         // A misspelt topic shares the text before and after two characters, so it is in the smaller of two ranges.
@@ -132,7 +132,7 @@ final class TopicNameIndex {
                 }
             }
         }
-        return SimilarTopics.find(List.copyOf(candidates), name);
+        return SimilarTopics.find(candidates.stream().sorted().toList(), name);
     }
 
     /** Unlike {@link StringBuilder#reverse}, also reverses surrogate pairs. */

@@ -104,6 +104,19 @@ final class DisagreementsDaemonTest {
 
     @MostlyWaits
     @Test
+    void value_with_json_gets_a_command_and_a_value_that_mqadmin_would_trim_gets_the_reason() throws Exception {
+        startBeside("127.0.0.1:" + peer.port());
+        change(peer, put("a key", "{\"it's\": 1}"));
+        change(peer, put("padded", "x "));
+
+        await().untilAsserted(() -> assertThat(status())
+                .contains(
+                        "mqadmin updateKvConfig -n 'OWN;PEER' -s n -k 'a key' -v '{\"it'\\''s\": 1}'\n",
+                        "No command for n/padded: a command line cannot pass the value \"x \" unchanged."));
+    }
+
+    @MostlyWaits
+    @Test
     void drain_and_key_of_unknown_age_at_apache_are_not_removed() throws Exception {
         try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
             startBeside(apache.address());
