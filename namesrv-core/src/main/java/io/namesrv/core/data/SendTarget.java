@@ -13,14 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SendTarget(@Nullable BrokerData group, boolean readOnly) {
 
-    /** Returns whether clients in zone mode see a group. As in NameServer 5.3.3, a group without a master is in every zone. */
-    public static boolean isInZone(BrokerData group, String zone) {
-        return !group.hasMaster() || group.zoneName().equalsIgnoreCase(zone);
-    }
-
-    /** Returns this target for a producer in zone mode. */
-    public SendTarget inZone(String zone) {
-        return group == null || isInZone(group, zone) ? this : new SendTarget(null, readOnly);
+    /** Returns whether clients in zone mode see the group. As in NameServer 5.3.3, a group without a master is in every zone. */
+    public boolean isVisibleIn(String zone) {
+        return group != null && (!group.hasMaster() || group.zoneName().equalsIgnoreCase(zone));
     }
 
     /** Returns whether the group waits for its master, while a slave can act as master. */

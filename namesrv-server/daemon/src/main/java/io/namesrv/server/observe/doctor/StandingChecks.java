@@ -135,6 +135,7 @@ public final class StandingChecks {
                 sources.removals().version(),
                 sources.kvConfig().all(),
                 sources.routes().markChanges(),
+                sources.usage().zoneQueries().version(),
                 config,
                 suggester);
         GroupStates states = outageFinder.states();

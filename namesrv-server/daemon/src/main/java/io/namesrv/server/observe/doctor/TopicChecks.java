@@ -94,6 +94,7 @@ final class TopicChecks {
         all.sort(Comparator.comparing(finding -> finding.subjects().topics().get(0)));
         all.forEach(findings::add);
         new LackingMasters(inspection, diagnosis).reportFailures(findings);
+        new ZoneCheck(inspection, diagnosis).report(findings);
     }
 
     /** Returns the sets of groups that make a topic unavailable. Reads the topics only during planned work. */

@@ -128,7 +128,7 @@ final class TopicVerdicts {
     private Verdict judgeFor(Optional<TopicRouteData> route, @Nullable InetAddress client) {
         if (client == null) {
             relateLockouts(lockout -> lockout.mayUse(topic));
-            return withOtherLockouts(judge(route));
+            return withOtherLockouts(withZones(judge(route)));
         }
         String host = NetUtil.toAddressString(client);
         relateLockouts(lockout -> lockout.host().equals(host));
@@ -136,7 +136,7 @@ final class TopicVerdicts {
             Phrase cause = Phrase.of("A client at {} gets no routes: its address is not in clientAllowCidrs.", host);
             return failure(Severity.ERROR, new Finding(host, cause).advising(Advice.ALLOW_ADDRESS));
         }
-        return judge(route);
+        return withZones(judge(route));
     }
 
     /** Adds the findings about the addresses in a route, unless the check has already reported their broker. */
@@ -153,6 +153,14 @@ final class TopicVerdicts {
                 reported.add(finding);
             }
         }
+    }
+
+    /** Warns of the zones whose clients cannot send to a topic that works for this client. */
+    private Verdict withZones(Verdict verdict) {
+        List<Finding> zones = verdict.ok() ? new ZoneCheck(inspection, diagnosis).find() : List.of();
+        List<Phrase> causes =
+                zones.stream().limit(FINDINGS_MAX).map(Finding::phrase).toList();
+        return causes.isEmpty() ? verdict : withWarning(verdict, causes, Advice.SERVE_ZONE.text());
     }
 
     /** Warns of rejected clients of other topics. They do not make this topic fail, but its next client may be rejected too. */

@@ -63,6 +63,7 @@ public final class RouteProcessor {
     public CompletionStage<RemotingCommand> getRouteInfoByTopic(Connection connection, RemotingCommand request)
             throws RemotingCommandException {
         RouteQuery query = RouteQuery.from(request);
+        query.variant().zoneName().ifPresent(zone -> usage.recordZone(connection, zone));
         Supplier<AddressView> view = queryService.addressViews().forRequest(connection, request);
         ClientRoute route = queryService.pickup(query.topic(), view.get());
         if (startupGate.remainingMillis() > 0) {

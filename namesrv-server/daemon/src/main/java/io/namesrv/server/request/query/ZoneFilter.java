@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Restricts a route to the brokers {@linkplain SendTarget#isInZone of one zone}. The result can be empty. */
+/** Restricts a route to the brokers {@linkplain SendTarget#isVisibleIn of one zone}. The result can be empty. */
 public final class ZoneFilter {
     private ZoneFilter() {}
 
@@ -17,7 +17,7 @@ public final class ZoneFilter {
         Set<String> removedBrokers = new HashSet<>();
         Map<String, List<String>> filterServers = new HashMap<>(route.filterServerTable());
         for (BrokerData group : route.brokerDatas()) {
-            if (!SendTarget.isInZone(group, zoneName)) {
+            if (!new SendTarget(group, false).isVisibleIn(zoneName)) {
                 removedBrokers.add(group.brokerName());
                 group.brokerAddrs().values().forEach(filterServers::remove);
             }

@@ -82,6 +82,9 @@ final class ConnectionUsage {
     /** The latest queries, as a ring that only the I/O thread writes. Applying a query again has no effect. */
     private volatile @Nullable AtomicLongArray batch;
 
+    /** The zone of the latest query in zone mode; empty if there was none. */
+    private volatile String zone = "";
+
     private int batchPosition;
     private @Nullable Identity identity;
     private PeerType closedAs = PeerType.UNKNOWN;
@@ -210,6 +213,20 @@ final class ConnectionUsage {
         if (connection != null) {
             resize(-topics.removeIf(condition));
         }
+    }
+
+    synchronized void recordZone(String stated) {
+        if (connection != null && stated.length() <= NAME_MAX && resize(2 * (stated.length() - zone.length()))) {
+            zone = stated;
+        }
+    }
+
+    String zone() {
+        return zone;
+    }
+
+    synchronized int topicCount() {
+        return topics.size();
     }
 
     synchronized void recordTopicList() {

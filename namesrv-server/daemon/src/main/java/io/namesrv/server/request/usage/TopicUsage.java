@@ -144,6 +144,14 @@ public final class TopicUsage implements ConnectionListener {
                 || TopicKind.of(topic.substring(topic.lastIndexOf('%') + 1)) == TopicKind.SYSTEM;
     }
 
+    /** Records that a client is in zone mode. */
+    public void recordZone(Connection connection, String zone) {
+        ConnectionUsage usage = connection.attachment(ConnectionUsage.class);
+        if (usage != null && !usage.zone().equals(zone)) {
+            usage.recordZone(zone);
+        }
+    }
+
     /** Wraps the processor of a request that lists topics. Tools go on to query routes that they do not use. */
     public RequestProcessor listing(RequestProcessor processor) {
         return (connection, request) -> {
@@ -346,6 +354,11 @@ public final class TopicUsage implements ConnectionListener {
             }
         }
         return age == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(age);
+    }
+
+    /** Returns the queries of the clients in zone mode. */
+    public ZoneQueries zoneQueries() {
+        return new ZoneQueries(connections, now);
     }
 
     /** Returns the topics that clients have queried since the start. */

@@ -198,6 +198,7 @@ export const CHINESE_DETAILS = {
   'comparePeers contains no other name server': 'comparePeers 中没有其他节点',
   'the check failed, see namesrv.log': '巡检执行失败，详见 namesrv.log',
   'brokers can still register in the first minute after the start': '启动后的第一分钟内，Broker 仍可能注册',
+  'clients state too many zones': '客户端声明的可用区过多',
   'a cluster has a lost group, so the placement of its topics is unknown':
     '集群中有失联的 Broker 组，因此无法确定主题的分布',
 

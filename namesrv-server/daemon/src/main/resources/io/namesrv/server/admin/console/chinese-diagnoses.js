@@ -262,6 +262,11 @@ export const CHINESE_DIAGNOSES = {
   '{} is only on {}, although cluster {} has more broker groups.': '{0} 只在 {1} 上，而集群 {2} 还有其他 Broker 组。',
   'Clients get no route for {}: this name server rejects route queries for another {} s (needWaitForService).':
     '客户端获取不到 {0} 的路由：本节点暂不接受路由查询，还需等待 {1} 秒（needWaitForService）。',
+  'Clients in zone mode cannot send from zone {}, which has no writable queue of {}.':
+    '可用区模式下的客户端无法从可用区 {0} 发送消息，该可用区没有 {1} 的可写队列。',
+  '{} The cause: {}.': '{0}原因：{1}。',
+  'Make the topics writable on a group of that zone, or restart its clients without zone mode. If a group of the zone has failed, is drained or lacks topics, its own finding has the repair. Otherwise, check rocketmq.zone of the clients.':
+    '请让这些主题在该可用区的某个 Broker 组上可写，或关闭可用区模式后重启该可用区的客户端。如果该可用区的某个组发生故障、已被摘流或缺少主题，修复方法见该组自己的问题。否则，请检查客户端的 rocketmq.zone。',
   'This client cannot send to {}: {}. Its zone or address view omits the writable groups.':
     '该客户端无法向 {0} 发送消息：{1}。其可用区或地址视图不包含可写的 Broker 组。',
   'This client cannot use {}: its zone or address view omits the broker groups of the topic.':

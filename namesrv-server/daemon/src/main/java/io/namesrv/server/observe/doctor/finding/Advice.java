@@ -50,6 +50,8 @@ public enum Advice implements Labeled {
             + Advice.NEW_QUEUES_WARNING),
     ADMIT_SERVER(
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
+    SERVE_ZONE(
+            "Make the topics writable on a group of that zone, or restart its clients without zone mode. If a group of the zone has failed, is drained or lacks topics, its own finding has the repair. Otherwise, check rocketmq.zone of the clients."),
     CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
