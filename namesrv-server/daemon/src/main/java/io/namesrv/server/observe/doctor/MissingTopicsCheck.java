@@ -22,6 +22,9 @@ final class MissingTopicsCheck {
     /** A search for similar names reads all topics, so regular runs reuse its results. A script always searches. */
     private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(1);
 
+    /** For fewer missing topics, a search for each is faster than building an index. */
+    private static final int INDEXED_FROM = 10;
+
     private final Map<String, List<String>> recentSearches = new HashMap<>();
     private Instant searchedAt = Instant.EPOCH;
 
@@ -85,7 +88,9 @@ final class MissingTopicsCheck {
         }
 
         private List<String> search(String topic) {
-            if (index == null) {
+            if (missing.size() < INDEXED_FROM) {
+                return SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
+            } else if (index == null) {
                 index = new TopicNameIndex(inspection.sources().routes().allTopicList(), missing.keySet());
             }
             return index.similarTo(topic);

@@ -2,7 +2,6 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.TopicKind;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,14 +20,14 @@ final class TopicNameIndex {
     /** A name, and the form by which it is sorted. */
     private record Entry(String key, String name) {}
 
-    /** The entries of a sorted array whose keys have the same first {@code length} characters. */
-    private record Range(Entry[] sorted, int from, int to, int length) {
+    /** The entries of a sorted list whose keys have the same first {@code length} characters. */
+    private record Range(List<Entry> sorted, int from, int to, int length) {
         static Range of(Collection<String> names, UnaryOperator<String> key) {
-            Entry[] sorted = names.stream()
+            List<Entry> sorted = names.stream()
                     .map(name -> new Entry(key.apply(name), name))
                     .sorted(Comparator.comparing(Entry::key))
-                    .toArray(Entry[]::new);
-            return new Range(sorted, 0, sorted.length, 0);
+                    .toList();
+            return new Range(sorted, 0, sorted.size(), 0);
         }
 
         int size() {
@@ -36,7 +35,7 @@ final class TopicNameIndex {
         }
 
         List<Entry> entries() {
-            return Arrays.asList(sorted).subList(from, to);
+            return sorted.subList(from, to);
         }
 
         /** Returns the entries whose key continues with a character. */
@@ -50,7 +49,7 @@ final class TopicNameIndex {
             int high = to;
             while (low < high) {
                 int middle = (low + high) >>> 1;
-                String key = sorted[middle].key();
+                String key = sorted.get(middle).key();
                 if (key.length() > length && key.charAt(length) >= character) {
                     high = middle;
                 } else {
@@ -76,8 +75,8 @@ final class TopicNameIndex {
                 Range range = this;
                 for (int end = start; end < text.length() && range.size() > 0; end++) {
                     range = range.narrow(text.charAt(end));
-                    for (int i = range.from; i < range.to && sorted[i].key().length() == range.length; i++) {
-                        consumer.accept(sorted[i].name());
+                    for (int i = range.from; i < range.to && sorted.get(i).key().length() == range.length; i++) {
+                        consumer.accept(sorted.get(i).name());
                     }
                 }
             }
