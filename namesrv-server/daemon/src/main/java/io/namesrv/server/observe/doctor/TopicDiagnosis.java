@@ -371,6 +371,12 @@ final class TopicDiagnosis {
         return states.masterOf(group)
                 .filter(master -> states.of(group) == GroupState.IN_SERVICE)
                 .map(master -> inspection.suggester().updateTopic(topic, queues, master))
+                .map(
+                        repair -> (queues.perm() & PermName.WRITE) != 0
+                                ? repair
+                                : repair.startingWith(
+                                        Phrase.of(
+                                                "A command creates a topic without write permission. Its broker may have hidden that permission with brokerPermission, so check -p.")))
                 .orElseGet(() -> notInService(topic, group));
     }
 

@@ -198,6 +198,8 @@ export const CHINESE_DIAGNOSES = {
     '没有针对 {0} 的命令：命令行无法原样传递值 {1}。',
   'No command for {}: it has no master.': '没有针对 {0} 的命令：该组没有 Master。',
   'No command for {}: updateTopic cannot create a static topic.': '没有针对 {0} 的命令：updateTopic 无法创建静态主题。',
+  'A command creates a topic without write permission. Its broker may have hidden that permission with brokerPermission, so check -p.':
+    '有命令会创建没有写权限的主题。该权限可能曾被 Broker 的 brokerPermission 掩盖，请核对 -p。',
   'No command for {}: only a broker can create this topic.': '没有针对 {0} 的命令：该主题只能由 Broker 自己创建。',
   'No command for {} on {}: the group is not in service.': '没有针对 {1} 上的 {0} 的命令：该组未在正常服务。',
   'No command creates a topic while this name server skips topics or differs from its peers, because the topic may exist.':

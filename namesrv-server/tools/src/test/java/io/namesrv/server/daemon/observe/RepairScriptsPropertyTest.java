@@ -47,6 +47,11 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
     private final List<String> history = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
     private final List<String> queried = new ArrayList<>(TOPICS);
+    private final Set<String> deleted = new HashSet<>();
+
+    /** The topics that a script has made read-only, after a warning that their permission is uncertain. */
+    private final Set<String> doubted = new HashSet<>();
+
     private final List<DaemonConnection> clients = new ArrayList<>();
 
     private static final class Group {
@@ -102,7 +107,8 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         for (Group group : groups) {
             group.earlier
                     .values()
-                    .forEach(topic -> assertThat(isWhole(topic, group)
+                    .forEach(topic -> assertThat(isRestored(topic, group)
+                                    || doubted.contains(topic.name())
                                     || named.contains(topic.name())
                                     || (!group.running && named.contains(group.identity.name())))
                             .as(
@@ -153,6 +159,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
             }
             case 6 -> {
                 history.add("delete " + topic);
+                deleted.add(topic);
                 groups.stream().filter(each -> each.store.remove(topic) != null).forEach(each -> each.counter++);
                 daemon.request(Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", topic));
             }
@@ -204,6 +211,9 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         }
         for (List<String> command : script.run(daemon.home())) {
             apply(command);
+            if (script.comments().contains("check -p") && command.contains("-p") && number(command, "-p") == 4) {
+                doubted.add(option(command, "-t"));
+            }
         }
         passTime();
         return true;
@@ -257,6 +267,15 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
 
     private static int number(List<String> command, String name) {
         return Integer.parseInt(option(command, name));
+    }
+
+    /** If a deleted topic remains only on a lost group, its repair replaces the queues of that group. */
+    private boolean isRestored(Topic earlier, Group group) {
+        Stream<Topic> ofLostGroups = groups.stream()
+                .filter(lost -> !lost.running && deleted.contains(earlier.name()))
+                .flatMap(lost -> Stream.ofNullable(lost.earlier.get(earlier.name())));
+        return isWhole(earlier, group)
+                || ofLostGroups.anyMatch(topic -> groups.stream().anyMatch(other -> isWhole(topic, other)));
     }
 
     /** Compares both the store and the route. A repair of uneven queues can have added queues. */
