@@ -3,8 +3,8 @@
 # Other rule engines read this file too. It therefore has only alerting rules, at most 20 in a group, and no keep_firing_for.
 # Templates read optional labels with "index", because $labels.name is no empty string in vmalert if the label is missing.
 #
-# A restarted server waits a minute for lost brokers before it reports them again. An alert that pages therefore continues
-# while its server is down or has run for less than 2 minutes. These parts of the rules need the series ALERTS.
+# For a minute after a start, the metrics omit the losses that are not yet confirmed. Their alerts therefore continue
+# while the server is down or has run for less than 2 minutes. These parts of the rules need the series ALERTS.
 groups:
   # Prometheus evaluates rules only once a minute by default. With this interval, the alerts of all servers fit into one notification.
   - name: namesrv-outage
@@ -57,7 +57,7 @@ groups:
           description: |-
             {{ $match := printf "job=%q,namespace=%q,service=%q,cluster=%q,incident=%q,state=~'down|shut_down|unconfirmed|rejected'" (index $labels "job") (index $labels "namespace") (index $labels "service") (index $labels "cluster") (index $labels "incident") -}}
             {{ with query (printf "topk(1, %[1]s{%[2]s,state=~'down|shut_down'} or on () %[1]s{%[2]s} or on () max_over_time(%[1]s{%[2]s,state=~'down|shut_down'}[90s]) or on () max_over_time(%[1]s{%[2]s}[90s]))" "rocketmq_namesrv_outage_brokers" $match) }}{{ with (first .).Labels -}}
-            {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}No peer has confirmed this. {{ end -}}
+            {{ with .cause }}{{ . }} {{ end }}{{ with .routing }}{{ . }} {{ end }}{{ if eq .state "unconfirmed" }}This is not confirmed. {{ end -}}
             {{ with .advice }}{{ . }} {{ end }}{{ with .command }}Command: `{{ . }}`. {{ end -}}
             Run mqnamesrv status on {{ .instance }} for all names and commands.
             {{- end }}{{ else }}Run mqnamesrv status on a name server for all names and commands.{{ end }}
@@ -165,6 +165,9 @@ groups:
           or max_over_time(rocketmq_namesrv_check_findings{check="broker_lost"}[5m]) > 0
             and ignoring (check) rocketmq_namesrv_check_findings{check=~"broker_(borrowed|rejected)"} > 0
             and on (instance, check) ALERTS{alertname="NamesrvBrokersLost",alertstate="firing"}
+          or max_over_time(rocketmq_namesrv_check_findings{check="broker_lost"}[5m]) > 0
+            and on (instance, check) ALERTS{alertname="NamesrvBrokersLost",alertstate="firing"}
+            unless on (instance) timestamp(rocketmq_namesrv_start_time_seconds) - rocketmq_namesrv_start_time_seconds >= 120
         labels:
           severity: warning
         annotations:
@@ -230,7 +233,11 @@ groups:
           summary: '{{ or (index $labels "object") "A broker group" }} has no master'
           description: *problems
       - alert: NamesrvMasterLacksTopics
-        expr: rocketmq_namesrv_check_findings{check="master_lacks_topics"} > 0
+        expr: |-
+          rocketmq_namesrv_check_findings{check="master_lacks_topics"} > 0
+          or max_over_time(rocketmq_namesrv_check_findings{check="master_lacks_topics"}[10m]) > 0
+            and on (instance, check) ALERTS{alertname="NamesrvMasterLacksTopics",alertstate="firing"}
+            unless on (instance) timestamp(rocketmq_namesrv_start_time_seconds) - rocketmq_namesrv_start_time_seconds >= 120
         for: 5m
         labels:
           severity: warning

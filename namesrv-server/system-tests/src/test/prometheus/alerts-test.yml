@@ -409,6 +409,24 @@ tests:
       - eval_time: 6m
         expr: count(ALERTS{alertname="NamesrvMasterLacksTopics",alertstate="firing"})
         exp_samples: [{value: 1}]
+  - name: a restart does not end the alerts about lacking topics and lost brokers
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="master_lacks_topics"}
+        values: 1+0x6 stale 0 1 1 0
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="broker_lost"}
+        values: 1+0x6 stale 0 1 1 0
+      - series: rocketmq_namesrv_problem_since_seconds{instance="a",job="namesrv",check="broker_lost"}
+        values: 0+0x6 stale _ 0 0 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a",job="namesrv"}
+        values: -1000+0x6 stale 450+0x3
+    promql_expr_test:
+      - eval_time: 9m
+        expr: count(ALERTS{alertname=~"NamesrvMasterLacksTopics|NamesrvBrokersLost",alertstate="firing"} offset 1m)
+        exp_samples: [{value: 2}]
+      - eval_time: 11m
+        expr: count(ALERTS{alertname=~"NamesrvMasterLacksTopics|NamesrvBrokersLost",alertstate="firing"})
+        exp_samples: []
 
   # NamesrvOrderConfBroken
   - name: an order configuration is broken
@@ -796,6 +814,8 @@ tests:
         values: 0 0 0 1 1 1 1 1 1 1 1 1 1 0
       - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
         values: _x3 60+0x9 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a"}
+        values: -1000+0x13
     promql_expr_test: &without_gap
       - eval_time: 12m
         expr: count_over_time(count(ALERTS{alertname=~"NamesrvBroker.*",alertstate="firing"})[15m:1m])
@@ -824,6 +844,8 @@ tests:
         values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
       - series: rocketmq_namesrv_problem_since_seconds{instance="a",check="broker_lost"}
         values: _x9 540+0x3 stale
+      - series: rocketmq_namesrv_start_time_seconds{instance="a"}
+        values: -1000+0x13
     promql_expr_test: *without_gap
   - name: a lost broker returns only to the peers
     interval: 1m
@@ -836,6 +858,8 @@ tests:
         values: _x2 120+0x6 stale
       - series: rocketmq_namesrv_check_findings{instance="a",check="broker_borrowed"}
         values: 0 0 0 0 0 0 0 0 0 1 1 1 1 0
+      - series: rocketmq_namesrv_start_time_seconds{instance="a"}
+        values: -1000+0x13
     promql_expr_test: *without_gap
   - name: the alert on a silent broker has a description after the eviction
     interval: 1m
@@ -989,7 +1013,7 @@ tests:
         alertname: NamesrvOutage
         exp_alerts:
           - exp_labels: {job: j, severity: critical}
-            exp_annotations: {summary: "Outage at zone level: 40 silent", description: "No peer has confirmed this. Run mqnamesrv status on a for all names and commands."}
+            exp_annotations: {summary: "Outage at zone level: 40 silent", description: "This is not confirmed. Run mqnamesrv status on a for all names and commands."}
   - name: two installations have an outage
     interval: 1m
     input_series:

@@ -334,6 +334,11 @@ public record Lease(
         return state != State.REGISTERED && state != State.DETACHED;
     }
 
+    /** Returns whether the broker has sent nothing since this server restored it at its start. */
+    public boolean isUnheard() {
+        return state == State.RESTORED;
+    }
+
     public boolean isBorrowed() {
         return state == State.BORROWED;
     }

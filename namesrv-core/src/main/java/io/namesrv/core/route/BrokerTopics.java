@@ -66,6 +66,11 @@ final class BrokerTopics {
         return registeredTopics;
     }
 
+    /** Returns whether the master is known to lack any topic. */
+    boolean hasConfirmedOmission() {
+        return queues.keySet().stream().anyMatch(queue -> queue.omission().isConfirmed());
+    }
+
     /** Returns the number of different queue entries. */
     int differentQueues() {
         return queues.size();

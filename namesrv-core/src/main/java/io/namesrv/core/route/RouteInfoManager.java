@@ -547,6 +547,16 @@ public final class RouteInfoManager {
         return read(() -> TableQueries.names(topicQueueTable.entriesOf(brokerName)));
     }
 
+    /** Returns the queues of a topic on one group. */
+    public Optional<TopicQueueEntry> queuesOf(String topic, String brokerName) {
+        return read(() -> Optional.ofNullable(topicQueueTable.find(topic, brokerName)));
+    }
+
+    /** Returns the topics of a group that its master is known to lack. Reads no topic if there are none. */
+    public Map<String, TopicQueueEntry> omittedTopicsOf(String brokerName) {
+        return read(() -> TableQueries.omittedTopics(tables, brokerName));
+    }
+
     /** Returns the topics of all brokers of a cluster without duplicates. Empty for an unknown cluster. */
     public List<String> topicsByCluster(String cluster) {
         return read(() -> TableQueries.ofCluster(tables, cluster));

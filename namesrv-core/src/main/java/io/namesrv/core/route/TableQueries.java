@@ -189,4 +189,20 @@ final class TableQueries {
                         .map(entry -> TopicKind.of(entry.topic(), name -> name.equals(group) || name.equals(cluster)))
                         .anyMatch(TopicKind.NORMAL::equals);
     }
+
+    static Map<String, TopicQueueEntry> omittedTopics(RouteTables tables, String brokerName) {
+        BrokerTopics topics = tables.topicQueueTable.topicsOf(brokerName);
+        if (topics == null || !topics.hasConfirmedOmission()) {
+            return Map.of();
+        }
+        Map<String, TopicQueueEntry> marked = new HashMap<>();
+        BrokerTopics.Finder finder = new BrokerTopics.Finder(brokerName);
+        for (TopicEntry entry : tables.topicQueueTable.entriesOf(brokerName)) {
+            TopicQueueEntry queue = finder.in(entry);
+            if (queue != null && queue.omission().isConfirmed()) {
+                marked.put(entry.topic(), queue);
+            }
+        }
+        return marked;
+    }
 }

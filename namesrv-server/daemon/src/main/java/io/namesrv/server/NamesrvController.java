@@ -33,6 +33,7 @@ import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.request.query.RouteWatchers;
 import io.namesrv.server.route.change.MinBrokerIdNotifier;
 import io.namesrv.server.route.liveness.PauseMonitor;
+import io.namesrv.server.route.snapshot.LossFile;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.namesrv.server.route.view.AddressViewsLoader;
 import io.namesrv.server.wiring.AdminModule;
@@ -88,6 +89,7 @@ public final class NamesrvController implements AutoCloseable {
     final ServerContext context;
     final PersistentState state;
     final RouteModule routeModule;
+    final LossFile lossFile;
     final RemotingModule remoting;
     final PauseMonitor pauseMonitor;
     final PeerDirectory peers;
@@ -96,6 +98,9 @@ public final class NamesrvController implements AutoCloseable {
     private final ReloadingSslContexts tls;
     private final Consumer<String> onFatalError;
     private final Lifecycle lifecycle = new Lifecycle();
+    /** The events of earlier runs, until the start has restored the losses from them. */
+    private List<Event> earlierEvents = List.of();
+
     private Optional<String> peerRoutes = Optional.empty();
     private volatile long stopDeadline = System.nanoTime();
 
@@ -151,6 +156,7 @@ public final class NamesrvController implements AutoCloseable {
             var addresses = new PeerAddresses(config, context.readinessState()::port, InetAddress::getAllByName);
             peers = lifecycle.add("peers", new PeerDirectory(config, addresses, tls::client, clocks, peerTimeouts));
             routeModule = RouteModule.create(state, context, sender, peers);
+            lossFile = new LossFile(state.snapshots(), routeModule.removals(), state.routes(), context.clock());
             remoting = RemotingModule.create(state, routeModule, context, tls, this::groupStates);
             remoting.server().onFatalError(onFatalError);
             pauseMonitor = new PauseMonitor(context.clock(), context.eventLog());
@@ -175,11 +181,15 @@ public final class NamesrvController implements AutoCloseable {
         EventFile file = new EventFile(
                 config.get(ConfigKeys.BIND_ADDRESS) + ":" + port, context.wallClock(), MonotonicClock.system());
         if (port != 0) { // otherwise, the lines of this server and of others look the same
-            List<Event> earlier = file.readTail(LogDirectory.filesOf(EventFile.LOGGER));
-            context.eventLog().restore(earlier);
-            routeModule.removals().restore(earlier);
+            restoreEvents(file.readTail(LogDirectory.filesOf(EventFile.LOGGER)));
         }
         lifecycle.add("event log writer", new EventLogWriter(context.eventLog(), file));
+    }
+
+    /** Continues the events of earlier runs, oldest first. Must be called before {@link #start}. */
+    void restoreEvents(List<Event> earlier) {
+        context.eventLog().restore(earlier);
+        earlierEvents = earlier;
     }
 
     /**
@@ -223,10 +233,11 @@ public final class NamesrvController implements AutoCloseable {
     /** Loads the routes from the snapshot and from the peers, and starts to save changes. */
     private void restoreRoutes() {
         RouteSnapshotManager snapshots = lifecycle.add("route snapshots", state.snapshots());
+        lifecycle.add("losses", lossFile);
         JobScheduler writer = context.schedulers().snapshots();
         lifecycle.add("route snapshot writer", () -> writer.closeAndWait("route snapshot", STOP_LIMIT));
-        List<String> sources =
-                routeModule.repair().start(() -> snapshots.load(config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS)));
+        List<String> sources = routeModule.repair().start(this::loadFiles);
+        routeModule.removals().followCopiedBrokers();
         routeModule.removeStoppedBrokers(state.routes());
         snapshots.startRecording();
         if (!sources.isEmpty()) {
@@ -246,6 +257,14 @@ public final class NamesrvController implements AutoCloseable {
                 writer.submit("route snapshot", snapshots);
             }
         });
+    }
+
+    /** Loads the snapshot and the losses, and returns whether the snapshot contained brokers. */
+    private boolean loadFiles() {
+        boolean hasBrokers = state.snapshots().load(config.get(ConfigKeys.BROKER_EXPIRED_TIME_MILLIS));
+        lossFile.load(earlierEvents);
+        earlierEvents = List.of();
+        return hasBrokers;
     }
 
     /** Writes a full snapshot, because the change log does not contain what the start has loaded from peers. */
@@ -318,12 +337,13 @@ public final class NamesrvController implements AutoCloseable {
             views.get().start();
             context.schedulers().files().scheduleWithFixedDelay(RELOAD_INTERVAL, "address views", views.get()::reload);
         }
+        routeModule.removals().waitingTime().begin();
         context.readinessState().setPort(address.getPort());
         // Only a server that serves may renew its snapshot. Otherwise, failing starts would keep old routes loadable.
         state.snapshots().markServing();
-        context.schedulers()
-                .snapshots()
-                .scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", state.snapshots());
+        JobScheduler writer = context.schedulers().snapshots();
+        writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "route snapshot", state.snapshots());
+        writer.scheduleWithFixedDelay(RouteSnapshotManager.WRITE_INTERVAL, "losses", lossFile);
         return address;
     }
 

@@ -25,6 +25,7 @@ import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
 import io.namesrv.server.route.change.LostBrokers;
+import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
@@ -91,9 +92,7 @@ public record ServerInternals(NamesrvController controller) {
 
     /** Gives a server the events of its previous run, as the event file does. Must be called before the start. */
     public void restoreEventsOf(NamesrvController previous) {
-        List<Event> earlier = previous.context.eventLog().after(0, Integer.MAX_VALUE);
-        controller.context.eventLog().restore(earlier);
-        controller.routeModule.removals().restore(earlier);
+        controller.restoreEvents(previous.context.eventLog().after(0, Integer.MAX_VALUE));
     }
 
     /** Scans for expired brokers. */
@@ -120,6 +119,7 @@ public record ServerInternals(NamesrvController controller) {
         controller.state.keyTimes().followSystemClock();
         JobScheduler writer = controller.context.schedulers().snapshots();
         writer.submit("route snapshot", snapshots());
+        writer.submit("losses", controller.lossFile);
         return CompletableFuture.supplyAsync(task, job -> writer.submit("test", job))
                 .join();
     }
@@ -204,6 +204,14 @@ public record ServerInternals(NamesrvController controller) {
 
     public LostBrokers lostBrokers() {
         return controller.routeModule.removals().brokers();
+    }
+
+    public long lastEvent() {
+        return controller.context.eventLog().last();
+    }
+
+    public RemovalHistory removals() {
+        return controller.routeModule.removals();
     }
 
     public Inspector inspector() {

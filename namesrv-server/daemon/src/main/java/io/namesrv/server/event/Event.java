@@ -44,7 +44,7 @@ public record Event(long seq, Instant at, EventDetails details) {
         }
 
         /** Returns the event; empty if this release does not know its kind. */
-        Optional<Event> toEvent() {
+        public Optional<Event> toEvent() {
             return EventType.of(kind)
                     .map(type -> new EventDetails(
                             type,

@@ -46,7 +46,7 @@ public record RouteModule(
         SilenceMonitor silence,
         PeerRepair repair) {
 
-    /** A remembered topic needs about 130 bytes, so the topics of removed groups use at most 6 % of the heap. */
+    /** A remembered topic needs about 130 bytes, so removed and lacking topics use at most 9 % of the heap. */
     private static final int HEAP_PER_REMOVED_TOPIC = 2048;
 
     /**
@@ -64,8 +64,8 @@ public record RouteModule(
         RouteWatchers watchers =
                 new RouteWatchers(routes, queryService, context.executors().routes(), context.config());
         VersionTimestamps timestamps = new VersionTimestamps(context.wallClock());
-        RemovalHistory removals = RemovalHistory.create(
-                routes, context.eventLog(), context.wallClock(), heapMax / HEAP_PER_REMOVED_TOPIC);
+        RemovalHistory removals = new RemovalHistory(
+                routes, context.eventLog(), context.wallClock(), context.clock(), heapMax / HEAP_PER_REMOVED_TOPIC);
         DrainHistory drains =
                 new DrainHistory(routes, state.keyTimes(), context.clocks().steady());
         RouteChangePublisher changePublisher = new RouteChangePublisher(
@@ -75,6 +75,8 @@ public record RouteModule(
                         (change, origin) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(context.metrics()),
                         removals.topics(),
+                        removals.lacking(),
+                        removals.brokers(),
                         drains,
                         new RouteEventRecorder(context.eventLog(), routes, removals.plannedWork(), context.clock())));
         KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A server with a fake clock, for the tests of its problems and verdicts. */
 public abstract class ProblemsFixture {
-    protected static final String NO_PEERS = " This name server has no peers to confirm this.";
 
     protected final FakeMonotonicClock clock = new FakeMonotonicClock();
     protected final int port = FreePorts.forServer();
@@ -30,7 +29,7 @@ public abstract class ProblemsFixture {
     @RegisterExtension
     protected final TestDaemon daemon = new TestDaemon().with("adminPort", port).with(clock);
 
-    protected static TestBroker broker(int number, String... topics) {
+    public static TestBroker broker(int number, String... topics) {
         Stream<String> all =
                 Stream.concat(Stream.of("TBW102", "c1", "b" + number, "%RETRY%g" + number), Stream.of(topics));
         return numbered(number).topics(all.map(Topic::new).toArray(Topic[]::new));

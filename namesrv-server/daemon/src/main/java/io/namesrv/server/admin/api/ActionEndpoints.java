@@ -12,7 +12,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.request.operation.AdminOperations;
-import io.namesrv.server.route.change.LostBrokers;
+import io.namesrv.server.route.change.RemovalHistory;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
@@ -42,12 +42,12 @@ public final class ActionEndpoints {
     public record Dismissal(String broker, int dismissed) {}
 
     private final AdminOperations adminOperations;
-    private final LostBrokers lostBrokers;
+    private final RemovalHistory removals;
     private final PeerRepair repair;
 
-    public ActionEndpoints(AdminOperations adminOperations, LostBrokers lostBrokers, PeerRepair repair) {
+    public ActionEndpoints(AdminOperations adminOperations, RemovalHistory removals, PeerRepair repair) {
         this.adminOperations = adminOperations;
-        this.lostBrokers = lostBrokers;
+        this.removals = removals;
         this.repair = repair;
     }
 
@@ -77,14 +77,14 @@ public final class ActionEndpoints {
 
     private AdminResponse dismiss(AdminRequest request) {
         String broker = request.path().get(4);
-        int dismissed = lostBrokers.dismiss(broker, request.peer());
+        int dismissed = removals.dismiss(broker, request.peer());
         if (dismissed > 0) {
             return AdminResponse.json(new Dismissal(broker, dismissed));
         }
         broker = UserText.strip(broker);
         List<String> unknown = new ArrayList<>();
         for (String name : new LinkedHashSet<>(UserText.split(broker))) {
-            int count = lostBrokers.dismiss(name, request.peer());
+            int count = removals.dismiss(name, request.peer());
             dismissed += count;
             if (count == 0) {
                 unknown.add(name);

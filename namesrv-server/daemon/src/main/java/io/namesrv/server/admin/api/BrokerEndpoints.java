@@ -21,6 +21,7 @@ import io.namesrv.server.observe.doctor.OutageChecks;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.status.CachedValue;
 import java.time.Instant;
 import java.util.Collection;
@@ -168,6 +169,10 @@ public final class BrokerEndpoints {
                 request, Pagination.sorted(request, brokers, ORDERS), broker -> toJson(broker, states), "q");
         List<Event.Json> gone = sources.removals().brokers().events().stream()
                 .map(Event::toJson)
+                .filter(event -> states.outageOf(
+                                event.broker().orElse(""), event.addr().orElse(""))
+                        .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
+                        .isEmpty())
                 .toList();
         Map<String, String> groups = new TreeMap<>();
         gone.forEach(event -> event.broker()

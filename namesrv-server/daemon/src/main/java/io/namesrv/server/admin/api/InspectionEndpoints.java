@@ -20,8 +20,10 @@ import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.Findings.Window;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Impact;
 import io.namesrv.server.observe.layout.ImpactAnalysis;
+import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.protocol.ZoneNames;
@@ -62,8 +64,14 @@ public final class InspectionEndpoints {
      */
     public record NoticeTimes(long stopped, long failed) {}
 
-    /** {@code next} is the cursor of the next names, if any list has more. */
-    public record ImpactReport(@Inline Impact impact, NoticeTimes noticeMs, Optional<String> next) {}
+    /**
+     * The response for an impact.
+     *
+     * @param caveat the brokers that are only restored, if the result rests on them
+     * @param next the cursor of the next names, if any list has more
+     */
+    public record ImpactReport(
+            @Inline Impact impact, NoticeTimes noticeMs, Optional<Phrase> caveat, Optional<String> next) {}
 
     record LatestComparison(long ageMs, @Inline ComparisonResult.Json comparison) {}
 
@@ -171,9 +179,23 @@ public final class InspectionEndpoints {
                     layout, stops, layout.states().unreliableBrokers(), config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
             Impact impact = analysis.run(end);
             Optional<String> next = impact.longestList() > end ? Optional.of(Integer.toString(end)) : Optional.empty();
-            return AdminResponse.json(
-                    new ImpactReport(impact.skip(start), noticeTimes(selected, brokers.size()), next));
+            return AdminResponse.json(new ImpactReport(
+                    impact.skip(start), noticeTimes(selected, brokers.size()), caveatOf(layout.states()), next));
         });
+    }
+
+    private static Optional<Phrase> caveatOf(GroupStates states) {
+        List<String> restored = states.outages().stream()
+                .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
+                        && states.groups().containsKey(outage.group()))
+                .map(Outage::name)
+                .sorted()
+                .toList();
+        return restored.isEmpty() || states.waitingTime().isZero()
+                ? Optional.empty()
+                : Optional.of(Phrase.of(
+                        "This result rests on restored routes. A broker counts as a replacement only when it has registered, and this name server still waits for {}.",
+                        Phrase.join(restored)));
     }
 
     /**

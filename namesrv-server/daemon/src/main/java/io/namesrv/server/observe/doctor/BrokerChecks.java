@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The checks of the roles, identities and registrations of brokers. */
@@ -46,16 +47,18 @@ final class BrokerChecks {
     static void withoutMaster(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         GroupStates states = inspection.states();
+        Consumer<String> report = group ->
+                findings.add(describeWithoutMaster(group, inspection), inspection.unconfirmedAs(List.of(group)));
         states.groups().keySet().stream()
                 .filter(group -> states.of(group) == GroupState.WITHOUT_MASTER)
-                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
+                .forEach(report);
         OutageChecks.reported(states, inspection.config()).stream()
                 .filter(outage -> outage.kind() == Outage.Kind.SHUT_DOWN && !outage.outOfService())
                 .filter(outage -> outage.since().plus(RESTART_TIME).isBefore(inspection.now()))
                 .filter(outage -> states.isMissingMaster(outage) && states.of(outage.group()) == GroupState.LOST)
                 .map(Outage::group)
                 .distinct()
-                .forEach(group -> findings.add(describeWithoutMaster(group, inspection)));
+                .forEach(report);
     }
 
     /** Returns the groups whose missing master needs no alert of its own: an outage reports them, or nobody uses them. */
@@ -100,6 +103,7 @@ final class BrokerChecks {
         Phrase cause = ActingMasters.describe(group, inspection)
                 .map(acting -> Phrase.of("{} has no master. {}", group, acting))
                 .orElseGet(() -> Phrase.of("{} has no master.", group));
+        cause = OutageChecks.withDoubt(cause, group, inspection.states());
         Finding finding = Finding.ofGroup(group, cause)
                 .affecting(addresses)
                 .startedBy(master.map(Outage::since).orElse(Instant.MAX));

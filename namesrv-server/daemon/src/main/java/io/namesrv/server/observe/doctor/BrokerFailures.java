@@ -6,6 +6,7 @@ import io.namesrv.server.observe.doctor.CommonCause.Location;
 import io.namesrv.server.observe.doctor.finding.FirstSeen;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import java.time.Duration;
@@ -61,15 +62,21 @@ record BrokerFailures(List<BrokerFailure> items, List<Location> brokers) {
         List<BrokerFailure> items = new ArrayList<>();
         for (Outage outage : outages) {
             Location location = brokers.get(List.of(outage.group(), outage.address()));
-            // Anybody can send a registration that is rejected, so only known brokers count.
-            if (location != null) {
+            // Anybody can send a registration that is rejected, so only known brokers count. An awaited one has not
+            // failed.
+            if (location != null && outage.evidence() != Evidence.AWAITED) {
                 boolean hasStart = outage.kind() != Kind.REJECTED && outage.kind() != Kind.BORROWED;
                 Instant seenAt = seen.getOrDefault(keyOf(outage), now);
                 Instant since = hasStart ? outage.since() : seenAt;
                 boolean isSettled = outage.kind().isRemoval() && now.isAfter(since.plus(SETTLED_AGE));
                 boolean hasLasted =
                         isSettled || (!now.isBefore(since.plus(AGE_MIN)) && !now.isBefore(seenAt.plus(OBSERVED_MIN)));
-                items.add(new BrokerFailure(outage, location, since, states.isMissingMaster(outage), hasLasted));
+                items.add(new BrokerFailure(
+                        outage,
+                        location,
+                        since,
+                        states.isMissingMaster(outage),
+                        hasLasted && !outage.mayStillRegister()));
             }
         }
         return new BrokerFailures(items, List.copyOf(brokers.values()));

@@ -36,6 +36,7 @@ final class IncidentDescription {
     private final Instant since;
     private final Topics topics;
     private final UnresponsiveMasters masters;
+    private final boolean hasPeers;
 
     /** The brokers that the incident could affect. */
     private final Set<Location> exposed;
@@ -45,13 +46,15 @@ final class IncidentDescription {
             List<BrokerFailure> failures,
             List<BrokerFailure> incident,
             Topics topics,
-            UnresponsiveMasters masters) {
+            UnresponsiveMasters masters,
+            boolean hasPeers) {
         this.brokers = all.brokers();
         this.failures = failures;
         this.incident = incident;
         this.since = incident.get(0).since();
         this.topics = topics;
         this.masters = masters;
+        this.hasPeers = hasPeers;
         this.exposed = new HashSet<>(brokers);
         all.items().stream()
                 .filter(failure -> failure.isPlanned() || failure.since().isBefore(since))
@@ -109,12 +112,15 @@ final class IncidentDescription {
     }
 
     private OutageSummary toSummary(OutageSummary.Diagnosis diagnosis, Condition condition, Phrase repair) {
-        boolean sendsFail = topics.unavailable() > 0 || (masters.routed() > 0 && condition == Condition.DOWN);
+        boolean sendsFail = topics.confirmed() || (masters.routed() > 0 && condition == Condition.DOWN);
         Phrase advice = masters.addAdvice(repair);
         if (condition != Condition.CUT_OFF
                 && incident.stream().allMatch(failure -> failure.outage().kind().isRemoval())) {
-            advice = Phrase.of(
-                    "{} If brokers were removed on purpose, run mqnamesrv dismiss NAME on each name server.", advice);
+            advice = hasPeers
+                    ? Phrase.of(
+                            "{} If brokers were removed on purpose, run mqnamesrv dismiss NAME on each name server.",
+                            advice)
+                    : Phrase.of("{} If brokers were removed on purpose, run mqnamesrv dismiss NAME.", advice);
         }
         return new OutageSummary(
                 (sendsFail ? Severity.ERROR : Severity.WARNING).label(),
@@ -202,11 +208,14 @@ final class IncidentDescription {
             return Phrase.of("This name server rejects the brokers.");
         } else if (condition == Condition.SHUT_DOWN) {
             return Phrase.of("The brokers were shut down.");
+        } else if (hadStopped()) {
+            return Phrase.of("The brokers of this machine do not run.");
         } else if (common != null) {
             return describePlaces(common);
         } else if (condition == Condition.CUT_OFF) {
             return Phrase.of("The brokers run, but do not reach this name server.");
-        } else if (!everywhere) {
+        } else if (!everywhere
+                || incident.stream().anyMatch(failure -> failure.outage().kind() == Kind.STOPPED)) {
             return Phrase.of("No common cause was found: no single machine, zone or cluster explains the failures.");
         }
         return condition == Condition.DOWN
@@ -264,13 +273,28 @@ final class IncidentDescription {
                         typical.get(0).name(),
                         typical.get(0).detail());
             case CUT_OFF -> Phrase.of("Other name servers still hear {} ({}).", subject, Phrase.join(peers));
-            case DOWN -> Phrase.of("Other name servers miss {} too ({}).", subject, Phrase.join(peers));
+            case DOWN ->
+                peers.isEmpty()
+                        ? Phrase.of("When this name server started, no port of {} was open.", subject)
+                        : Phrase.of("Other name servers miss {} too ({}).", subject, Phrase.join(peers));
             case SHUT_DOWN -> Phrase.of("A regular shutdown has stopped {}.", subject);
             case UNCONFIRMED ->
                 typical.stream().anyMatch(outage -> outage.evidence() == Outage.Evidence.BEFORE_START)
                         ? Phrase.of("The loss is from before the start of this name server, and is not yet confirmed.")
-                        : Phrase.of("No other name server has confirmed the failure of {}.", subject);
+                        : describeUnconfirmed(subject);
         };
+    }
+
+    private Phrase describeUnconfirmed(Phrase subject) {
+        return hasPeers
+                ? Phrase.of("No other name server has confirmed the failure of {}.", subject)
+                : Phrase.of("This name server has lost contact with {}.", subject);
+    }
+
+    /** Returns whether the ports of all brokers were closed at the start. No network lies between them and this server. */
+    private boolean hadStopped() {
+        return incident.stream()
+                .allMatch(failure -> failure.outage().kind() == Kind.STOPPED && failure.condition() == Condition.DOWN);
     }
 
     private Phrase advise(@Nullable CommonCause common, Condition condition, boolean everywhere) {
@@ -278,7 +302,7 @@ final class IncidentDescription {
             return Phrase.ofAdvice(Advice.ACCEPT_REGISTRATION.text());
         } else if (incident.stream().allMatch(failure -> failure.outage().lockout() != null)) {
             return Phrase.ofAdvice(Advice.ADMIT_FIRST.text());
-        } else if (condition == Condition.SHUT_DOWN) {
+        } else if (condition == Condition.SHUT_DOWN || hadStopped()) {
             return Phrase.of("Start the brokers.");
         } else if (condition == Condition.CUT_OFF) {
             return Phrase.of("Check the network between the brokers and this name server, and their namesrvAddr.");

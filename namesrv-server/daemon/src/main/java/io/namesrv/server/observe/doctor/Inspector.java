@@ -11,6 +11,7 @@ import io.namesrv.server.observe.doctor.finding.Incident;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Verdict;
+import io.namesrv.server.observe.doctor.finding.Waiting;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.status.ServerPhase;
 import io.namesrv.server.process.JobScheduler;
@@ -48,7 +49,7 @@ public final class Inspector implements AutoCloseable {
     private final Clock clock;
     private final Semaphore permits = new Semaphore(MAX_PENDING);
 
-    /** The source of the metrics. Unlike the reports for operators, it omits {@link LossesBeforeStart}. */
+    /** The source of the metrics. It has only the confirmed findings of the latest report, because they start alerts. */
     private volatile Optional<CheckReport> latest = Optional.empty();
 
     private volatile List<Incident> incidents = List.of();
@@ -172,10 +173,16 @@ public final class Inspector implements AutoCloseable {
                 .reduce((earlier, later) -> later)
                 .map(summary -> ActingMasters.addTo(summary, run.inspection()));
         TruncatedNames inDoubt = new TruncatedNames(run.topicsInDoubt().size(), run.topicsInDoubt());
-        CheckReport report = CheckReport.of(now, (System.nanoTime() - start) / 1_000_000, results, inDoubt, outage);
+        CheckReport report = CheckReport.of(
+                now,
+                (System.nanoTime() - start) / 1_000_000,
+                results,
+                inDoubt,
+                outage,
+                Waiting.of(run.inspection().states()));
         incidents = run.incidents();
         exemptGroups = BrokerChecks.exemptFromAlert(run.inspection(), run.incidents());
-        latest = Optional.of(report);
-        return checks.lossesBeforeStart().addTo(report, run.inspection());
+        latest = Optional.of(report.shortened(CheckResult::confirmed));
+        return report;
     }
 }

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.json.NameSampler;
@@ -9,10 +10,15 @@ import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Repair;
+import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.layout.GroupState;
+import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
+import io.namesrv.server.route.change.LackingTopics;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +29,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Reports the topics that are in the routes of a group, although its master lacks them. A group has one finding of
+ * Reports the topics and queues that the master of a group lacks. A group has one finding of
  * {@code topic_unavailable} for the topics whose requests fail, and one of {@code master_lacks_topics} for the others. An
  * instance serves one run or request.
  */
@@ -36,7 +42,9 @@ final class LackingMasters {
         /** The group gets sends, which succeed only if the master creates the topic. */
         CREATION,
         /** The group gets no sends. */
-        NONE
+        NONE,
+        /** The master has created the topic again with fewer read queues. */
+        FEWER_QUEUES
     }
 
     /** Topics that have the same queues on one group. */
@@ -49,11 +57,13 @@ final class LackingMasters {
     private final Inspection inspection;
     private final TopicDiagnosis diagnosis;
     private final Set<String> autoCreators;
+    private final Map<String, LackingTopics.Lack> remembered;
 
     LackingMasters(Inspection inspection, TopicDiagnosis diagnosis) {
         this.inspection = inspection;
         this.diagnosis = diagnosis;
         this.autoCreators = Set.copyOf(diagnosis.autoCreators());
+        this.remembered = inspection.sources().removals().lacking().byGroup();
     }
 
     /** Runs the check {@code master_lacks_topics}. */
@@ -97,9 +107,58 @@ final class LackingMasters {
                         lacks.stream().map(Lack::group).toList());
             }
         }
+        if (!failing) {
+            lacksOutsideOfLayout(isReported)
+                    .forEach(lack -> byGroup.computeIfAbsent(lack.group(), first -> new ArrayList<>())
+                            .add(lack));
+        } else if (!byGroup.keySet().stream().allMatch(this::isComplete)) {
+            findings.countUnknownTopics();
+        }
         findings.addAll(
                 List.copyOf(byGroup.keySet()),
+                this::unconfirmedAs,
                 group -> describe(group, Objects.requireNonNull(byGroup.get(group)), findings.limit()));
+    }
+
+    /** Returns what the layout cannot show as a mark: reduced queues, and the topics of groups without members. */
+    private List<Lack> lacksOutsideOfLayout(Predicate<String> isReported) {
+        List<Lack> lacks = new ArrayList<>();
+        inspection.expected().byTopic().forEach((topic, entries) -> {
+            for (TopicQueueEntry expected : isReported.test(topic) ? entries : List.<TopicQueueEntry>of()) {
+                if (!inspection.states().groups().containsKey(expected.brokerName())) {
+                    lacks.add(new Lack(List.of(topic), expected, Effect.NONE));
+                } else if (inspection
+                        .sources()
+                        .routes()
+                        .queuesOf(topic, expected.brokerName())
+                        .filter(current -> ExpectedQueues.isReduced(current, expected))
+                        .isPresent()) {
+                    lacks.add(new Lack(List.of(topic), expected, Effect.FEWER_QUEUES));
+                }
+            }
+        });
+        return lacks;
+    }
+
+    /** The master can have got its topics back while this server was down. Only its registration shows that. */
+    Optional<Severity> unconfirmedAs(String group) {
+        GroupStates states = inspection.states();
+        boolean hasNotRegistered = !states.waitingTime().isZero()
+                && states.outageOf(group)
+                        .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
+                        .isPresent();
+        return hasNotRegistered || states.awaitsMaster(group) ? Optional.of(Severity.WARNING) : Optional.empty();
+    }
+
+    private boolean isComplete(String group) {
+        return Optional.ofNullable(remembered.get(group))
+                .map(LackingTopics.Lack::complete)
+                .orElse(true);
+    }
+
+    /** Unlike {@link TopicDiagnosis#isLacking}, also holds while the master is stopped for its repair. */
+    private static boolean isMarked(TopicQueueEntry entry) {
+        return entry.omission().isConfirmed() && !entry.restored();
     }
 
     private long countOtherwiseAvailable(List<String> topics, List<TopicQueueEntry> queues) {
@@ -118,7 +177,7 @@ final class LackingMasters {
      * @param failing whether to return the groups at which requests fail, or the others
      */
     private List<Lack> lacksOf(List<String> topics, List<TopicQueueEntry> queues, boolean failing) {
-        if (queues.stream().noneMatch(diagnosis::isLacking)) {
+        if (queues.stream().noneMatch(LackingMasters::isMarked)) {
             return List.of();
         }
         String topic = topics.get(0); // an order topic has its own placement
@@ -128,7 +187,7 @@ final class LackingMasters {
                         diagnosis.isReadable(entry) && (!diagnosis.isLacking(entry) || getsSends(topic, entry)));
         List<Lack> lacks = new ArrayList<>();
         for (TopicQueueEntry entry : queues) {
-            if (diagnosis.isLacking(entry)) {
+            if (isMarked(entry)) {
                 Effect effect = effectOf(topic, entry, hasWriter, hasReader);
                 if ((effect == Effect.FAILURE) == failing) {
                     lacks.add(new Lack(topics, entry, effect));
@@ -139,8 +198,12 @@ final class LackingMasters {
     }
 
     private Effect effectOf(String topic, TopicQueueEntry entry, boolean hasWriter, boolean hasReader) {
-        if (inspection.states().permissionOf(entry.brokerName()) != GroupState.IN_SERVICE) {
-            return Effect.NONE; // the drain or the broker's permission is the cause of any failure
+        if (!diagnosis.isLacking(entry)
+                || inspection.states().permissionOf(entry.brokerName()) != GroupState.IN_SERVICE) {
+            return Effect.NONE; // the absence of the master, the drain or the broker's permission is the cause of any
+            // failure
+        } else if (inspection.sources().routes().topic(topic).isEmpty() && !autoCreators.isEmpty()) {
+            return Effect.CREATION;
         } else if (getsSends(topic, entry)) {
             return autoCreators.contains(entry.brokerName()) ? Effect.CREATION : Effect.FAILURE;
         }
@@ -156,34 +219,85 @@ final class LackingMasters {
 
     /** @param limit the number of topics to name and to repair */
     private Finding describe(String group, List<Lack> lacks, int limit) {
-        NameSampler<TopicQueueEntry> all = new NameSampler<>(limit);
-        NameSampler<TopicQueueEntry> created = new NameSampler<>(Findings.LIMIT);
-        for (Lack lack : lacks) {
-            for (String topic : lack.topics()) {
-                all.add(topic, lack.entry());
-                if (lack.effect() == Effect.CREATION) {
-                    created.add(topic, lack.entry());
-                }
-            }
-        }
-        Phrase cause = Phrase.of(
-                "The master of {} no longer registers topics that are still in its routes: {}.",
-                group,
-                join(all.names()));
-        if (created.names().total() > 0) {
-            cause = Phrase.of(
-                    "{} Sends to {} fail if the broker does not create topics automatically.",
-                    cause,
-                    join(created.names()));
-        }
+        NameSampler<TopicQueueEntry> all = sample(lacks, effect -> true, limit);
         Repair repair = Repair.all(all.first().entrySet().stream()
                 .map(topic -> diagnosis.create(topic.getKey(), topic.getValue().declared(), group)));
         boolean inDoubt = lacks.stream().anyMatch(lack -> lack.entry().permInDoubt());
         Advice advice = inDoubt ? Advice.RESTORE_READ_ONLY_TOPICS : Advice.RESTORE_TOPICS;
-        return Finding.ofGroup(group, cause)
+        Phrase cause = describeCause(group, lacks);
+        if (!isComplete(group)) {
+            cause = Phrase.of(
+                    "{} It lacks at least {} topics, and this name server could not remember the others.",
+                    cause,
+                    all.names().total());
+        }
+        Optional<LackingTopics.Lack> known = Optional.ofNullable(remembered.get(group));
+        return Finding.ofGroup(
+                        group, unconfirmedAs(group).isPresent() ? OutageChecks.notYetConfirmed(cause, true) : cause)
                 .aboutTopics(all.names())
-                .repairingEach(repair)
+                .startedBy(known.map(LackingTopics.Lack::since).orElse(Instant.MAX))
+                .repairingEach(known.flatMap(lack -> firstStepOf(group, lack))
+                        .map(repair::startingWith)
+                        .orElse(repair))
                 .advising(repair.hasCommands() ? advice : Advice.RESTORE_TOPICS_BY_HAND);
+    }
+
+    private static NameSampler<TopicQueueEntry> sample(List<Lack> lacks, Predicate<Effect> filter, int limit) {
+        NameSampler<TopicQueueEntry> topics = new NameSampler<>(limit);
+        lacks.stream()
+                .filter(lack -> filter.test(lack.effect()))
+                .forEach(lack -> lack.topics().forEach(topic -> topics.add(topic, lack.entry())));
+        return topics;
+    }
+
+    private Phrase describeCause(String group, List<Lack> lacks) {
+        TruncatedNames omitted = sample(lacks, effect -> effect != Effect.FEWER_QUEUES, Findings.LIMIT)
+                .names();
+        TruncatedNames created =
+                sample(lacks, Effect.CREATION::equals, Findings.LIMIT).names();
+        TruncatedNames reduced =
+                sample(lacks, Effect.FEWER_QUEUES::equals, Findings.LIMIT).names();
+
+        if (omitted.total() == 0) {
+            return describeReduced(group, reduced);
+        }
+        Phrase cause = omitted.items().stream()
+                        .allMatch(topic -> inspection
+                                .sources()
+                                .routes()
+                                .queuesOf(topic, group)
+                                .isPresent())
+                ? Phrase.of(
+                        "The master of {} no longer registers topics that are still in its routes: {}.",
+                        group,
+                        join(omitted))
+                : Phrase.of("The master of {} no longer registers topics that it had: {}.", group, join(omitted));
+        if (created.total() > 0) {
+            cause = Phrase.of(
+                    "{} Sends to {} fail if the broker does not create topics automatically.", cause, join(created));
+        }
+        return reduced.total() == 0 ? cause : Phrase.of("{} {}", cause, describeReduced(group, reduced));
+    }
+
+    private static Phrase describeReduced(String group, TruncatedNames topics) {
+        return Phrase.of(
+                "The master of {} has fewer read queues than before it lost its store: {}.", group, join(topics));
+    }
+
+    private Optional<Phrase> firstStepOf(String group, LackingTopics.Lack lack) {
+        BrokerData members = inspection.states().groups().get(group);
+        if (!lack.newStore() || members == null || !members.hasMaster()) {
+            return Optional.empty();
+        } else if (lack.slaveAtRisk()) {
+            return Optional.of(Phrase.of(
+                    "Stop the slave of {} now: its master has a new store, and the slave copies the empty tables within a minute.",
+                    group));
+        }
+        return members.brokerAddrs().size() > 1
+                ? Optional.empty()
+                : Optional.of(Phrase.of(
+                        "The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group.",
+                        group));
     }
 
     private static Phrase join(TruncatedNames names) {

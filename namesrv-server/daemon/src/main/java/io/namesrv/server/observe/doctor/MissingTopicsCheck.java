@@ -5,6 +5,7 @@ import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Repair;
+import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,10 +32,13 @@ final class MissingTopicsCheck {
 
     void inspect(Inspection inspection, Findings findings) {
         ClusterSources sources = inspection.sources();
-        // The check of unavailable topics reports the topics of lost groups.
+        // Other checks report the topics of lost groups, and those that a master lacks.
         Set<String> lost = sources.removals().topicsOfAbsentGroups();
-        Map<String, MissingTopic> missing =
-                TopicChecks.missingTopics(sources, topic -> !lost.contains(topic), inspection.now());
+        Map<String, MissingTopic> missing = TopicChecks.missingTopics(
+                sources,
+                topic -> !lost.contains(topic)
+                        && sources.removals().lacking().queuesOf(topic).isEmpty(),
+                inspection.now());
         recentSearches.keySet().retainAll(missing.keySet());
         if (Duration.between(searchedAt, inspection.now()).abs().compareTo(SEARCH_INTERVAL) > 0) {
             recentSearches.clear();
@@ -41,7 +46,7 @@ final class MissingTopicsCheck {
         }
         if (!missing.isEmpty()) {
             Run run = new Run(inspection, missing, findings.isComplete() ? new HashMap<>() : recentSearches);
-            findings.addAll(List.copyOf(missing.keySet()), run::describe);
+            findings.addAll(List.copyOf(missing.keySet()), run::unconfirmedAs, run::describe);
         }
     }
 
@@ -65,6 +70,13 @@ final class MissingTopicsCheck {
                             Phrase.of(
                                     "A client has queried more missing topics than this name server records for one connection. Repeat the repair until the check passes."))
                     : Repair.NONE;
+        }
+
+        /** A topic that this server has never seen can be on a broker that has not registered yet. */
+        Optional<Severity> unconfirmedAs(String topic) {
+            boolean mayAppear = !inspection.states().waitingTime().isZero()
+                    && inspection.sources().removals().topics().find(topic).isEmpty();
+            return mayAppear ? Optional.of(Severity.WARNING) : Optional.empty();
         }
 
         Finding describe(String topic) {

@@ -86,7 +86,9 @@ public final class OutageChecks {
             return;
         }
         findings.addAll(
-                List.copyOf(outages.keySet()), name -> describe(Objects.requireNonNull(outages.get(name)), inspection));
+                List.copyOf(outages.keySet()),
+                name -> Inspection.unconfirmedAs(Objects.requireNonNull(outages.get(name))),
+                name -> describe(Objects.requireNonNull(outages.get(name)), inspection));
     }
 
     private static boolean isUnconfirmedFailure(Outage outage) {
@@ -114,10 +116,13 @@ public final class OutageChecks {
         Finding finding = new Finding(outage.name(), cause)
                 .aboutGroups(List.of(outage.group()))
                 .startedBy(outage.since());
-        // The usual advice for a lost broker also explains how to dismiss it.
-        return outage.kind().isRemoval() && isSingleFailure(outage, inspection)
+
+        if (!outage.kind().isRemoval() || !isSingleFailure(outage, inspection)) {
+            return advise(finding, outage, inspection);
+        }
+        return inspection.sources().servers().peers().isEmpty()
                 ? finding
-                : advise(finding, outage, inspection);
+                : finding.advising(Advice.START_OR_DISMISS_EVERYWHERE);
     }
 
     /** Returns a sentence that states what has happened to a broker. */
@@ -163,12 +168,11 @@ public final class OutageChecks {
                     text,
                     lockout.host(),
                     LockoutCheck.reasonOf(lockout));
-        } else if (outage.evidence() == Evidence.BEFORE_START) {
-            return Phrase.of("{} This is from before the start of this name server, and is not yet confirmed.", text);
+        } else if (outage.mayStillRegister()) {
+            return notYetConfirmed(text, outage.evidence() == Evidence.BEFORE_START);
         } else if (outage.evidence() == Evidence.UNDECIDED) {
             return Phrase.of("{} No peer has confirmed this, so the cause can be the link to this name server.", text);
-        } else if (outage.evidence() == Evidence.NO_PEERS) {
-            return Phrase.of("{} This name server has no peers to confirm this.", text);
+
         } else if (peers.isEmpty()) {
             return text;
         } else if (outage.evidence() == Evidence.DOWN) {
@@ -179,13 +183,33 @@ public final class OutageChecks {
                 : Phrase.of("{} {} still hear from {}.", text, Phrase.join(peers), outage.group());
     }
 
+    /** Appends that a group is not known to lack its master, if this server still waits for that master. */
+    static Phrase withDoubt(Phrase text, String group, GroupStates states) {
+        boolean beforeStart = states.outageOf(group)
+                .filter(outage -> outage.evidence() == Evidence.BEFORE_START)
+                .isPresent();
+        return states.awaitsMaster(group) ? notYetConfirmed(text, beforeStart) : text;
+    }
+
+    static Phrase notYetConfirmed(Phrase text, boolean beforeStart) {
+        return beforeStart
+                ? Phrase.of("{} This is from before the start of this name server, and is not yet confirmed.", text)
+                : Phrase.of("{} This is not yet confirmed, because brokers still have time to register.", text);
+    }
+
     /** Returns whether the broker may be called down. Without peers, only a closed connection or port shows that. */
     static boolean isCertain(Outage outage) {
         if (outage.lockout() != null) {
             return false;
         }
-        boolean closed = outage.kind() == Kind.DISCONNECTED || outage.kind() == Kind.STOPPED;
-        return outage.evidence() == Evidence.DOWN || (closed && outage.evidence() == Evidence.NO_PEERS);
+        // Until the broker registers, the advice and the commands of an unconfirmed loss are those of a confirmed one.
+        boolean hasLeft =
+                outage.kind() == Kind.SHUT_DOWN || outage.kind() == Kind.STOPPED || outage.kind() == Kind.DISCONNECTED;
+        return outage.evidence() == Evidence.DOWN
+                || (hasLeft && outage.evidence() == Evidence.NO_PEERS)
+                || (outage.mayStillRegister()
+                        && outage.kind().isRemoval()
+                        && (hasLeft || !outage.witnesses().isEmpty()));
     }
 
     /** Returns whether the broker is down, and has not failed together with other groups. */

@@ -25,11 +25,12 @@ final class OutageSummarizer {
     /**
      * The topics that clients cannot use.
      *
+     * @param confirmed whether any topic is unavailable even if all awaited brokers register
      * @param inDoubt see {@link TopicChecks#countInDoubt}
      * @param incomplete whether further topics can be unavailable
      * @param causes the sets of groups that make a topic unavailable together
      */
-    record Topics(long unavailable, long inDoubt, boolean incomplete, Set<Set<String>> causes) {}
+    record Topics(long unavailable, boolean confirmed, long inDoubt, boolean incomplete, Set<Set<String>> causes) {}
 
     private final IncidentNumbers incidentNumbers = new IncidentNumbers();
 
@@ -37,9 +38,15 @@ final class OutageSummarizer {
      * Returns the incidents that are outages, oldest first.
      *
      * @param isolated see {@link OutageChecks#seemsIsolated}
+     * @param hasPeers whether this server knows other name servers
      */
     List<Incident> summarize(
-            BrokerFailures all, Topics topics, UnresponsiveMasters masters, boolean isolated, Instant now) {
+            BrokerFailures all,
+            Topics topics,
+            UnresponsiveMasters masters,
+            boolean isolated,
+            boolean hasPeers,
+            Instant now) {
         Set<BrokerFailure> blamed = lastMastersOfTopics(all.items(), topics);
         List<BrokerFailure> failures = all.items().stream()
                 .filter(failure -> !failure.isPlanned() || !blamed.isEmpty())
@@ -54,7 +61,7 @@ final class OutageSummarizer {
             List<BrokerFailure> incident = outages.get(i);
             List<BrokerFailure> lasting =
                     incident.stream().filter(BrokerFailure::hasLasted).toList();
-            var description = new IncidentDescription(all, failures, incident, topics, masters);
+            var description = new IncidentDescription(all, failures, incident, topics, masters, hasPeers);
             described.add(new Incident(
                     description.summary(numbers.get(i), isolated),
                     description.headline(false),
@@ -82,7 +89,7 @@ final class OutageSummarizer {
         return harmful.stream().anyMatch(BrokerFailure::isMissingMaster) || BrokerFailure.hasSeveralGroups(harmful);
     }
 
-    /** Returns the planned losses that have removed the last master of a topic. */
+    /** Returns the planned losses that have removed the last master of a topic. A restart can be part of the plan. */
     private static Set<BrokerFailure> lastMastersOfTopics(List<BrokerFailure> all, Topics topics) {
         Map<String, List<BrokerFailure>> masters = all.stream()
                 .filter(BrokerFailure::isMissingMaster)
@@ -92,7 +99,7 @@ final class OutageSummarizer {
             groups.stream()
                     .flatMap(group -> masters.getOrDefault(group, List.of()).stream())
                     .max(Comparator.comparing(BrokerFailure::since))
-                    .filter(BrokerFailure::isPlanned)
+                    .filter(failure -> failure.isPlanned() && !failure.outage().mayStillRegister())
                     .ifPresent(harmful::add);
         }
         return harmful;

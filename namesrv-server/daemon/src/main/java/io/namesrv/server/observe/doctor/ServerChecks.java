@@ -15,6 +15,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.status.HealthChecks;
@@ -70,7 +71,13 @@ public final class ServerChecks {
                 name,
                 (inspection, findings) -> health.evaluate().stream()
                         .filter(check -> !check.ok() && reporterOf(check) == name)
-                        .forEach(check -> findings.add(describe(check, inspection))));
+                        .forEach(check -> findings.add(describe(check, inspection), unconfirmedAs(name, inspection))));
+    }
+
+    private static Optional<Severity> unconfirmedAs(CheckName name, Inspection inspection) {
+        boolean brokersCanRegister = name == CheckName.SERVER_WITHOUT_BROKERS
+                && !inspection.states().waitingTime().isZero();
+        return brokersCanRegister ? Optional.of(Severity.WARNING) : Optional.empty();
     }
 
     private CheckName reporterOf(HealthCheck check) {

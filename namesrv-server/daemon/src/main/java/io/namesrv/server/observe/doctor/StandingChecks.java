@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.NamesrvConfig;
@@ -18,13 +19,13 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.route.change.PlannedWork;
-import io.namesrv.server.route.change.RemovalHistory;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,7 +79,7 @@ public final class StandingChecks {
 
     private final ClusterSources sources;
     private final OutageFinder outageFinder;
-    private final LossesBeforeStart lossesBeforeStart;
+
     private final FirstSeen firstOutages = new FirstSeen();
     private final OutageSummarizer summarizer = new OutageSummarizer();
 
@@ -93,7 +94,7 @@ public final class StandingChecks {
     public StandingChecks(ClusterSources sources, OutageFinder outageFinder, ServerChecks serverChecks) {
         this.sources = sources;
         this.outageFinder = outageFinder;
-        this.lossesBeforeStart = new LossesBeforeStart(outageFinder);
+
         OF_ONE_TOPIC.forEach((name, body) -> topicChecks.add(new StandingCheck(name, body)));
         topicChecks.add(new StandingCheck(CheckName.TOPIC_UNAVAILABLE, TopicChecks::unavailable));
         topicChecks.add(new StandingCheck(CheckName.BROKER_WITHOUT_TOPICS, BrokerWithoutTopicsCheck::inspect));
@@ -132,7 +133,7 @@ public final class StandingChecks {
         List<Object> input = List.of(
                 replaced,
                 sources.routes().publishedVersion(),
-                sources.removals().version(),
+                sources.removals().update(),
                 sources.kvConfig().all(),
                 sources.routes().markChanges(),
                 sources.usage().zoneQueries().version(),
@@ -144,19 +145,22 @@ public final class StandingChecks {
         BrokerFailures failures = BrokerFailures.locate(
                 reported, states, sources.removals().brokers().list(), sources.routes(), firstOutages, now);
         Set<String> together = failures.failedTogether();
-        List<?> outages = states.outages().stream()
-                .filter(outage -> outage.kind() != Outage.Kind.UNCONFIRMED)
-                .map(outage -> List.of(
-                        outage.name(), outage.kind(), outage.evidence(), outage.witnesses(), outage.lockout() != null))
-                .toList();
+        List<?> outages = outagesThatAffectTopics(states);
+        Inspection ofRun = new Inspection(
+                sources,
+                withoutTopics(states),
+                List.of(),
+                Map.of(),
+                ExpectedQueues.NONE,
+                together,
+                config,
+                suggester,
+                now);
         TopicResults current = topicResults;
         if (current == null
                 || !current.outages().equals(outages)
                 || (!current.input().equals(input) && !isTooEarly(current.at(), now, states))) {
-            ClusterLayout layout = layoutOf(states);
-            List<ClusterBalance> clusters = ClusterBalance.allOf(layout);
-            Inspection inspection =
-                    new Inspection(sources, layout, clusters, lostQueues(replaced), together, config, suggester, now);
+            Inspection inspection = withAllTopics(ofRun, states, replaced);
             Map<CheckName, CheckResult> ofTopics = runAll(topicChecks, inspection);
             List<String> inDoubt = TopicChecks.inDoubt(inspection);
             current = new TopicResults(
@@ -164,19 +168,48 @@ public final class StandingChecks {
                     outages,
                     now,
                     ofTopics,
-                    layout.states().queues(),
+                    inspection.states().queues(),
                     inDoubt,
                     unavailableTopics(ofTopics, inDoubt.size(), inspection));
             topicResults = current;
         }
-        ClusterLayout groups = new ClusterLayout(states.withQueues(current.queues()), List.of(), Set.of(), Map.of());
-        Inspection ofGroups = new Inspection(sources, groups, List.of(), Map.of(), together, config, suggester, now);
+        ClusterLayout groups = withoutTopics(states.withQueues(current.queues()));
+        Inspection ofGroups = new Inspection(
+                sources, groups, List.of(), Map.of(), ExpectedQueues.NONE, together, config, suggester, now);
         Map<CheckName, CheckResult> results = runAll(otherChecks, ofGroups);
         results.putAll(current.results());
         UnresponsiveMasters masters = UnresponsiveMasters.of(reported, groups.states(), suggester);
-        List<Incident> incidents =
-                summarizer.summarize(failures, current.unavailable(), masters, OutageChecks.seemsIsolated(states), now);
+        List<Incident> incidents = summarizer.summarize(
+                failures,
+                current.unavailable(),
+                masters,
+                OutageChecks.seemsIsolated(states),
+                !sources.servers().peers().isEmpty(),
+                now);
         return new Results(results, incidents, current.inDoubt(), ofGroups);
+    }
+
+    /** A restored broker matters only if it lacks topics. Otherwise, each first registration would repeat the checks. */
+    private List<?> outagesThatAffectTopics(GroupStates states) {
+        Set<String> lacking = sources.removals().lacking().byGroup().keySet();
+        List<?> outages = states.outages().stream()
+                .filter(outage -> outage.kind() != Outage.Kind.UNCONFIRMED || lacking.contains(outage.group()))
+                .map(outage -> List.of(
+                        outage.name(), outage.kind(), outage.evidence(), outage.witnesses(), outage.lockout() != null))
+                .toList();
+        return List.of(outages, states.waitingTime().isZero());
+    }
+
+    private static ClusterLayout withoutTopics(GroupStates states) {
+        return new ClusterLayout(states, List.of(), Set.of(), Map.of());
+    }
+
+    private Inspection withAllTopics(Inspection run, GroupStates states, Map<String, List<RemovedQueues>> replaced) {
+        ExpectedQueues expected =
+                new ExpectedQueues(sources.removals().lacking().queuesByTopic());
+        Map<String, List<RemovedQueues>> lost = lostQueues(states, expected);
+        replaced.forEach(lost::putIfAbsent);
+        return run.withTopics(layoutOf(states, expected), lost, expected);
     }
 
     /** Keeps a later drain from turning a reported failure into planned work. */
@@ -191,13 +224,11 @@ public final class StandingChecks {
     private OutageSummarizer.Topics unavailableTopics(
             Map<CheckName, CheckResult> results, int inDoubt, Inspection inspection) {
         CheckResult check = Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE));
-        RemovalHistory removals = sources.removals();
         return new OutageSummarizer.Topics(
                 check.unavailableTopics(),
+                check.counts().confirmed() > 0,
                 inDoubt,
-                check.silenced() > 0
-                        || !removals.topics()
-                                .knowsAllTopicsOf(removals.brokers().groups()),
+                check.silenced() > 0 || check.unavailable().moreUnavailableTopics(),
                 TopicChecks.causesInPlannedWork(inspection));
     }
 
@@ -208,15 +239,31 @@ public final class StandingChecks {
                 && Duration.between(previous, now).abs().compareTo(LARGE_INTERVAL) < 0;
     }
 
-    private Map<String, List<RemovedQueues>> lostQueues(Map<String, List<RemovedQueues>> replaced) {
+    /** Returns the queues of the lost groups by topic, including the queues that their masters had lacked. */
+    private Map<String, List<RemovedQueues>> lostQueues(GroupStates states, ExpectedQueues expected) {
+        Set<String> groups = new HashSet<>(sources.removals().brokers().groups());
+        groups.removeIf(group -> states.outageOf(group)
+                .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
+                .isPresent());
         Map<String, List<RemovedQueues>> lost = new HashMap<>();
-        RemovalHistory removals = sources.removals();
-        removals.topics().forEachOfGroups(removals.brokers().groups(), (topic, row) -> {
+        Map<String, RemovedQueues> removalOfGroup = new HashMap<>();
+        sources.removals().topics().forEachOfGroups(groups, (topic, row) -> {
+            removalOfGroup.putIfAbsent(row.queues().brokerName(), row);
             if (ReservedTopics.kindOf(topic, row) == TopicKind.NORMAL) {
                 lost.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(row);
             }
         });
-        replaced.forEach(lost::putIfAbsent);
+        expected.byTopic().forEach((topic, entries) -> {
+            for (TopicQueueEntry entry : entries) {
+                RemovedQueues removal = removalOfGroup.get(entry.brokerName());
+                if (removal != null) {
+                    List<RemovedQueues> rows = lost.computeIfAbsent(topic, first -> new ArrayList<>(1));
+                    rows.removeIf(row -> row.queues().brokerName().equals(entry.brokerName()));
+                    rows.add(new RemovedQueues(
+                            removal.cluster(), entry.declared(), removal.reason(), removal.by(), removal.at()));
+                }
+            }
+        });
         return lost;
     }
 
@@ -228,16 +275,19 @@ public final class StandingChecks {
                 outageFinder.states().withQueues(run.inspection().states().queues());
         String orderConf =
                 sources.namespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG).get(topic);
+        List<TopicQueueEntry> lacking = sources.removals().lacking().queuesOf(topic);
+        ExpectedQueues expected = lacking.isEmpty() ? ExpectedQueues.NONE : new ExpectedQueues(Map.of(topic, lacking));
         List<RouteSnapshot.Topic> rows = sources.routes().topic(topic).stream()
                 .map(state -> new RouteSnapshot.Topic(topic, state.queues()))
                 .toList();
         ClusterLayout layout = new ClusterLayout(
                 states,
-                rows,
+                expected.addTo(rows, states),
                 sources.routes().isStatic(topic) ? Set.of(topic) : Set.of(),
                 orderConf == null ? Map.of() : Map.of(topic, orderConf));
         List<RemovedQueues> lost = sources.removals().lostQueues(topic);
-        Inspection inspection = run.inspection().withTopics(layout, lost.isEmpty() ? Map.of() : Map.of(topic, lost));
+        Inspection inspection =
+                run.inspection().withTopics(layout, lost.isEmpty() ? Map.of() : Map.of(topic, lost), expected);
         OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
         return new TopicVerdicts(topic, inspection, results);
     }
@@ -250,23 +300,22 @@ public final class StandingChecks {
                 .findFirst()
                 .orElseThrow();
         Inspection inspection = topicChecks.contains(check)
-                ? ofGroups.withTopics(layout(), lostQueues(TopicChecks.neededOfReplacedGroups(sources, now)))
+                ? withAllTopics(ofGroups, outageFinder.states(), TopicChecks.neededOfReplacedGroups(sources, now))
                 : ofGroups;
-        return lossesBeforeStart.windowsOf(name, ofGroups).orElse(window -> check.run(inspection, window));
-    }
-
-    LossesBeforeStart lossesBeforeStart() {
-        return lossesBeforeStart;
+        return window -> check.run(inspection, window);
     }
 
     /** Reads the current layout. */
     ClusterLayout layout() {
-        return layoutOf(outageFinder.states());
+        return layoutOf(outageFinder.states(), ExpectedQueues.NONE);
     }
 
-    private ClusterLayout layoutOf(GroupStates states) {
+    private ClusterLayout layoutOf(GroupStates states, ExpectedQueues expected) {
         Map<String, String> orderConfs = sources.namespace(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG);
-        return ClusterLayout.of(sources.routes().snapshot(), states, orderConfs);
+        RouteSnapshot tables = sources.routes().snapshot();
+        RouteSnapshot all = new RouteSnapshot(
+                tables.version(), tables.members(), expected.addTo(tables.topics(), states), tables.mappings());
+        return ClusterLayout.of(all, states, orderConfs);
     }
 
     private static Map<CheckName, CheckResult> runAll(List<StandingCheck> checks, Inspection inspection) {

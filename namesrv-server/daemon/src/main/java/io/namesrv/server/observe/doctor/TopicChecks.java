@@ -92,7 +92,12 @@ final class TopicChecks {
         }
         // Findings with the same groups and effects are numbered, so each run must add them in the same order.
         all.sort(Comparator.comparing(finding -> finding.subjects().topics().get(0)));
-        all.forEach(findings::add);
+        all.forEach(finding -> findings.add(
+                finding, inspection.unconfirmedAs(finding.subjects().groups())));
+        if (!diagnosis.knowsAllTopicsOf(
+                inspection.states().outages().stream().map(Outage::group).toList())) {
+            findings.countUnknownTopics();
+        }
         new LackingMasters(inspection, diagnosis).reportFailures(findings);
         new ZoneCheck(inspection, diagnosis).report(findings);
     }
@@ -207,7 +212,9 @@ final class TopicChecks {
                         "The order configuration of {} names {}, which is not registered.",
                         topic,
                         outage.get().group());
-                findings.add(OutageChecks.advise(Finding.ofTopic(topic, cause), outage.get(), inspection));
+                findings.add(
+                        OutageChecks.advise(Finding.ofTopic(topic, cause), outage.get(), inspection),
+                        Inspection.unconfirmedAs(outage.get()));
             } else if (!conf.valid() || !missing.isEmpty()) {
                 findings.addAll(
                         List.of(topic), name -> describeOrderConf(name, conf, route, missing, inspection.suggester()));

@@ -33,7 +33,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Determines why clients cannot use a topic, and what repairs it. The checks and {@code explain} share these diagnoses.
@@ -67,6 +69,8 @@ final class TopicDiagnosis {
     private final Set<String> withMaster = new HashSet<>();
 
     private final Set<String> withMember = new HashSet<>();
+
+    private @Nullable Set<String> lostGroups;
 
     /** @param withAges whether texts state how long ago something happened; a finding has its start instead */
     TopicDiagnosis(Inspection inspection, boolean withAges) {
@@ -249,9 +253,13 @@ final class TopicDiagnosis {
                     ? Phrase.of("{} Consumers cannot read it either.", cause)
                     : cause;
         } else {
+            Object count = knowsAllTopicsOf(
+                            lost.stream().map(row -> row.queues().brokerName()).toList())
+                    ? topics.total()
+                    : Phrase.of("at least {}", topics.total());
             cause = noWrites
-                    ? Phrase.of("{}, so producers cannot send to {} topics.", reason, topics.total())
-                    : Phrase.of("{}, so consumers cannot read {} topics.", reason, topics.total());
+                    ? Phrase.of("{}, so producers cannot send to {} topics.", reason, count)
+                    : Phrase.of("{}, so consumers cannot read {} topics.", reason, count);
             cause = noWrites && lacksReads(queues, lost)
                     ? Phrase.of("{} Consumers cannot read them either.", cause)
                     : cause;
@@ -285,6 +293,8 @@ final class TopicDiagnosis {
             if (!outage.kind().isRemoval() || !OutageChecks.isCertain(outage)) {
                 return OutageChecks.advise(finding, outage, inspection);
             }
+        } else {
+            finding = finding.withCause(OutageChecks.withDoubt(cause, easiest.group(), states));
         }
         Repair repair = single && noWrites && !orderConfs.containsKey(topic)
                 ? createElsewhere(topic, easiest.cluster(), easiest.queues(), queues)
@@ -333,8 +343,21 @@ final class TopicDiagnosis {
                 .toList();
     }
 
+    /** Returns the queues of a topic, including those that masters lack. */
     List<TopicQueueEntry> queuesOf(String topic) {
-        return sources.routes().topic(topic).map(TopicState::queues).orElse(List.of());
+        List<TopicQueueEntry> queues =
+                sources.routes().topic(topic).map(TopicState::queues).orElse(List.of());
+        return inspection.expected().addTo(topic, queues, states);
+    }
+
+    /** Returns whether this server knows all topics that were removed with any of these groups. */
+    boolean knowsAllTopicsOf(List<String> groups) {
+        if (lostGroups == null) {
+            lostGroups = sources.removals().brokers().groups();
+        }
+        return sources.removals()
+                .topics()
+                .knowsAllTopicsOf(groups.stream().filter(lostGroups::contains).collect(Collectors.toSet()));
     }
 
     private Phrase describe(RemovedQueues row) {

@@ -116,13 +116,26 @@ final class TopicVerdicts {
     Verdict judge(Optional<TopicRouteData> route, AddressView view, @Nullable InetAddress client) {
         route.ifPresent(data -> relateAddresses(AddressChecks.unusableFor(
                 client, view, data, inspection.sources().routes())));
-        Verdict verdict = judgeFor(route, client);
+        Verdict verdict = withRestoredMasters(judgeFor(route, client));
         if (viewReloads.isEmpty() || queues.isEmpty() || (client == null && view.isNone())) {
             return verdict;
         }
         Finding reload = viewReloads.get(0);
         Phrase cause = Phrase.of("{} This result uses the last version of the file that took effect.", reload.phrase());
         return withWarning(verdict, List.of(cause), reload.repair().advice());
+    }
+
+    private Verdict withRestoredMasters(Verdict verdict) {
+        List<String> restored = queues.stream()
+                .map(TopicQueueEntry::brokerName)
+                .filter(inspection.states()::isOnlyRestored)
+                .sorted()
+                .toList();
+        return restored.isEmpty()
+                ? verdict
+                : verdict.withCaveat(Phrase.of(
+                        "This result rests on restored routes: this name server has not heard the master of {} since its start.",
+                        Phrase.join(restored)));
     }
 
     private Verdict judgeFor(Optional<TopicRouteData> route, @Nullable InetAddress client) {
@@ -207,9 +220,21 @@ final class TopicVerdicts {
             related.keySet().removeAll(List.of(BROKER_SILENT, BROKER_LATE)); // the cause names them
             return failure(Severity.ERROR, diagnosis.unavailable(new TruncatedNames(1, List.of(topic)), queues, lost));
         }
-        Optional<Finding> lacking = new LackingMasters(inspection, diagnosis).failureOf(topic, queues);
+        LackingMasters masters = new LackingMasters(inspection, diagnosis);
+        Optional<Finding> lacking = masters.failureOf(topic, queues);
         if (lacking.isPresent()) {
-            return failure(Severity.ERROR, lacking.get());
+            return failure(masters.unconfirmedAs(lacking.get().object()).orElse(Severity.ERROR), lacking.get());
+        } else if (inspection.sources().routes().topic(topic).isEmpty()) {
+            // Only the checks know these queues, because the master lacks them.
+            return Optional.ofNullable(related.remove(CheckName.MASTER_LACKS_TOPICS))
+                    .map(findings -> failure(
+                            Severity.WARNING,
+                            findings.get(0)
+                                    .withCause(Phrase.of(
+                                            "Clients get no route for {}. {}",
+                                            topic,
+                                            findings.get(0).phrase()))))
+                    .orElseGet(this::absent);
         }
         for (TopicQueueEntry entry : queues) {
             if (isInDoubt(entry)) {
@@ -285,9 +310,10 @@ final class TopicVerdicts {
 
     private Verdict failure(Severity severity, Finding cause) {
         List<Phrase> sentences = sentences(cause.phrase(), Optional.of(cause));
+        boolean mayEnd = inspection.unconfirmedAs(cause.subjects().groups()).isPresent();
         return new Verdict(
                 false,
-                Optional.of(severity.label()),
+                Optional.of((mayEnd ? Severity.WARNING : severity).label()),
                 sentences,
                 List.of(),
                 cause.repair().commands(),
@@ -391,6 +417,11 @@ final class TopicVerdicts {
             return new Headline(unread.get(0), writeOnly ? Set.of() : Set.of(CheckName.WRITE_QUEUES_EXCEED_READ));
         }
         // A sentence that states no problem can be followed by the repair of any finding.
+        if (writable && readable && writers(visible).stream().allMatch(inspection.states()::isOnlyRestored)) {
+            return new Headline(
+                    Phrase.of("Clients get a route for {}, but it is not yet confirmed that its brokers run.", topic),
+                    related.keySet());
+        }
         return new Headline(
                 summary(writable, readable),
                 writable && readable ? related.keySet() : Set.of(CheckName.MASTER_LACKS_TOPICS));

@@ -12,7 +12,6 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.peer.compare.ComparisonResult;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +44,7 @@ final class UnknownTopics {
         ClusterSources sources = inspection.sources();
         GroupStates states = inspection.states();
         this.inspection = inspection;
-        this.absent = Stream.of(
-                        states.outages().stream().map(Outage::group),
-                        sources.removals().brokers().beforeStart().stream().map(LostBroker::name),
-                        states.groups().keySet().stream())
+        this.absent = Stream.of(states.outages().stream().map(Outage::group), states.groups().keySet().stream())
                 .flatMap(groups -> groups)
                 .filter(group -> states.masterOf(group).isEmpty() && !states.hasTopics(group))
                 .distinct()

@@ -6,6 +6,7 @@ import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.observe.layout.Outage.Kind;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,6 +28,7 @@ public final class GroupStates {
     private final List<Outage> outages;
     private final Map<String, List<Outage>> outagesByGroup;
     private final Map<String, GroupQueues> queues;
+    private final Duration waitingTime;
 
     /**
      * Creates the states.
@@ -39,6 +41,16 @@ public final class GroupStates {
             Set<String> stickyDrains,
             List<Outage> outages,
             Map<String, GroupQueues> queues) {
+        this(groups, stickyDrains, outages, queues, Duration.ZERO);
+    }
+
+    private GroupStates(
+            SortedMap<String, BrokerData> groups,
+            Set<String> stickyDrains,
+            List<Outage> outages,
+            Map<String, GroupQueues> queues,
+            Duration waitingTime) {
+        this.waitingTime = waitingTime;
         this.groups = Collections.unmodifiableSortedMap(groups);
         this.stickyDrains = stickyDrains;
         this.outages = outages;
@@ -48,16 +60,12 @@ public final class GroupStates {
 
     /** Returns the same groups and outages with other summaries of their queues. */
     public GroupStates withQueues(Map<String, GroupQueues> summaries) {
-        return new GroupStates(groups, stickyDrains, outages, summaries);
+        return new GroupStates(groups, stickyDrains, outages, summaries, waitingTime);
     }
 
-    /** Returns the same groups with further outages. */
-    public GroupStates withOutages(List<Outage> added) {
-        return new GroupStates(
-                groups,
-                stickyDrains,
-                Stream.concat(outages.stream(), added.stream()).toList(),
-                queues);
+    /** Returns the same states for a server that still waits for brokers. */
+    public GroupStates withWaitingTime(Duration remaining) {
+        return new GroupStates(groups, stickyDrains, outages, queues, remaining);
     }
 
     /** Returns the summaries of the queues, by group. */
@@ -72,6 +80,25 @@ public final class GroupStates {
 
     public List<Outage> outages() {
         return outages;
+    }
+
+    /** Returns the time for which brokers can still register after the start of this server; zero if it has passed. */
+    public Duration waitingTime() {
+        return waitingTime;
+    }
+
+    /** Returns whether the master of a group may merely not have registered since the start of this server. */
+    public boolean awaitsMaster(String group) {
+        return outageOf(group)
+                .map(Outage::mayStillRegister)
+                .orElse(!waitingTime.isZero()
+                        && groups.containsKey(group)
+                        && masterOf(group).isEmpty());
+    }
+
+    /** Returns whether a group is in the routes only because this server has restored its master. */
+    public boolean isOnlyRestored(String group) {
+        return masterOf(group).isPresent() && awaitsMaster(group);
     }
 
     /** Returns whether any member of a group has an outage. */

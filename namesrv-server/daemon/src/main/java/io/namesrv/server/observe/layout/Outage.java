@@ -58,18 +58,25 @@ public record Outage(
     public enum Evidence {
         /** A peer has heard from the broker after this server. */
         HEARD,
-        /** Most name servers miss the broker, or the broker itself has announced its stop. */
+        /** Most name servers miss the broker, it has announced its stop, or its port on this machine was closed. */
         DOWN,
         /** The peers do not respond, or have had no time to miss the broker. */
         UNDECIDED,
         NO_PEERS,
-        /** The loss is from before the start of this server, and the broker still has time to register. */
-        BEFORE_START
+        /** An earlier run of this server has confirmed the loss, but the broker still has time to register. */
+        BEFORE_START,
+        /** Neither this server nor a peer has heard the broker since the start, and it still has time to register. */
+        AWAITED
     }
 
     /** Returns the name of the broker, such as {@code broker-a/0}. */
     public String name() {
         return group + "/" + id;
+    }
+
+    /** Returns whether the broker may merely not have registered since the start of this server. */
+    public boolean mayStillRegister() {
+        return evidence == Evidence.BEFORE_START || evidence == Evidence.AWAITED;
     }
 
     /** Returns whether the broker is registered here, but may be down. */

@@ -97,12 +97,11 @@ public final class TopicProcessor {
             throws RemotingCommandException {
         String topic = request.fields().required("topic");
         ConnectionId connectionId = new ConnectionId(connection.id());
+        Optional<String> selected = request.fields().optional("clusterName").filter(cluster -> !cluster.isEmpty());
         publisher.topicDeleted(
                 topic,
-                request.fields()
-                        .optional("clusterName")
-                        .filter(cluster -> !cluster.isEmpty())
-                        .map(cluster -> routes.deleteTopic(topic, cluster, connectionId))
+                cluster -> selected.map(cluster::equals).orElse(true),
+                selected.map(cluster -> routes.deleteTopic(topic, cluster, connectionId))
                         .orElseGet(() -> routes.deleteTopic(topic, connectionId)),
                 access.describeCaller(connection, request));
         return CompletableFuture.completedFuture(RemotingCommand.success());

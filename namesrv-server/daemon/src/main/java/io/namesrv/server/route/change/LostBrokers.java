@@ -1,7 +1,8 @@
 package io.namesrv.server.route.change;
 
+import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
@@ -10,6 +11,7 @@ import io.namesrv.server.event.EventType;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,10 +34,12 @@ import org.jspecify.annotations.Nullable;
  * pods swap their addresses.
  *
  * <p>A master that registers as a slave is lost too, until its group has a master again.
+ *
+ * <p>A broker that this server has not heard since its start can be running. Its loss is therefore confirmed only when
+ * the {@link WaitingTime} has ended.
  */
-public final class LostBrokers {
+public final class LostBrokers implements RouteChangePublisher.Listener {
     private static final Set<EventType> EVENT_TYPES = Set.of(
-            EventType.DAEMON_STARTED,
             EventType.BROKER_REGISTERED,
             EventType.BROKER_CHANGED,
             EventType.BROKER_RECOVERED,
@@ -46,12 +50,6 @@ public final class LostBrokers {
             EventType.BROKER_DISMISSED);
 
     static final Duration RETENTION = Duration.ofDays(1);
-
-    private static final long DELAY_MARGIN_MILLIS = 5_000;
-
-    /** The time within which a live broker registers again. */
-    private static final Duration REGISTRATION_WAIT =
-            Duration.ofMillis(Lease.REGISTRATION_INTERVAL_MAX_MILLIS + DELAY_MARGIN_MILLIS);
 
     private static final int LOSSES_MAX = 2000;
 
@@ -79,15 +77,30 @@ public final class LostBrokers {
         }
     }
 
-    private record MemberKey(String group, String address) {}
+    /**
+     * The losses that are reported, each list with the latest first.
+     *
+     * @param beforeStart the unconfirmed losses that an earlier run had confirmed
+     * @param awaited the other unconfirmed losses. These brokers may merely not have registered yet.
+     */
+    public record Losses(List<LostBroker> confirmed, List<LostBroker> beforeStart, List<LostBroker> awaited) {}
+
+    private record MemberKey(String group, String address) {
+        static MemberKey of(BrokerLiveInfo broker) {
+            return new MemberKey(broker.brokerName(), broker.brokerAddr());
+        }
+    }
 
     /** A removed broker. The lock of the enclosing object guards the mutable fields. */
     private static final class Loss {
         final LostBroker broker;
         final Event event;
 
-        /** Whether the loss may have ended while this server was down. */
-        boolean restored;
+        /** Whether this server has not heard the broker since its start. */
+        boolean unheard;
+
+        /** Whether an earlier run has confirmed the loss. */
+        boolean wasConfirmed;
 
         /** Whether another member has taken the ID. */
         boolean idTaken;
@@ -126,6 +139,7 @@ public final class LostBrokers {
     private final RouteInfoManager routes;
     private final EventLog eventLog;
     private final MasterCrashes crashes;
+    private final WaitingTime waitingTime;
     private final Clock clock;
 
     /** The oldest first. A dismissed broker stays, so that its return does not count as the replacement of another. */
@@ -140,36 +154,145 @@ public final class LostBrokers {
     /** The names, as {@code GROUP/ID}, that a registration is taking over from a member that was not lost. */
     private final Set<String> takenOver = new HashSet<>();
 
-    /** The time of the latest event of an earlier run. */
-    private Instant restoredUntil = Instant.MIN;
+    /** The restored members that a change has just removed. The event that follows does not show their lease. */
+    private final Set<MemberKey> removedUnheard = new HashSet<>();
 
-    private Instant restoredLossesFrom = Instant.MAX;
-    private List<Loss> versioned = List.of();
+    private List<?> versioned = List.of();
     private long version;
 
     /**
      * Follows brokers through the events of their route changes, so that restored events have the same effect as new
      * ones.
      */
-    LostBrokers(RouteInfoManager routes, EventLog eventLog, MasterCrashes crashes, Clock clock) {
+    LostBrokers(
+            RouteInfoManager routes, EventLog eventLog, MasterCrashes crashes, WaitingTime waitingTime, Clock clock) {
         this.routes = routes;
         this.eventLog = eventLog;
         this.crashes = crashes;
+        this.waitingTime = waitingTime;
         this.clock = clock;
 
         EVENT_TYPES.forEach(type -> eventLog.addListener(type, this::update));
     }
 
-    synchronized void restore(List<Event> events) {
-        events.forEach(event -> apply(event, true));
-        losses.values().forEach(loss -> loss.restored = true);
-        restoredUntil = events.stream().map(Event::at).max(Instant::compareTo).orElse(Instant.MIN);
+    /** Restores the losses of earlier runs. The tables must contain only the snapshot. */
+    synchronized void restore(List<Event> events, Optional<StoredLosses> stored) {
+        long lastStored = stored.map(StoredLosses::lastEvent).orElse(0L);
+        events.stream().filter(event -> event.seq() <= lastStored).forEach(event -> apply(event, true));
+        losses.clear();
+        stored.ifPresent(file -> {
+            file.brokers().forEach(this::restore);
+            file.members()
+                    .forEach((group, addresses) ->
+                            addresses.forEach(address -> members.add(new MemberKey(group, address))));
+        });
+        events.stream().filter(event -> event.seq() > lastStored).forEach(event -> apply(event, true));
+        for (Loss loss : losses.values()) {
+            // Events do not show whether a start has waited long enough for a stopped broker.
+            loss.wasConfirmed |= loss.event.seq() > lastStored && loss.broker.reason() != RemovalReason.STOPPED;
+            loss.unheard = true;
+        }
+        for (BrokerLiveInfo live : routes.brokers()) {
+            // After a crash, the snapshot can show the end of a loss. Its other members must not count as new.
+            Loss own = losses.get(MemberKey.of(live));
+            if ((own != null && !own.isDemotion()) || succeedsLoss(live)) {
+                follow(live);
+            }
+            members.add(MemberKey.of(live));
+        }
+    }
+
+    private void restore(StoredLosses.Broker stored) {
+        stored.event().toEvent().ifPresent(event -> {
+            MemberKey member = new MemberKey(
+                    stored.event().broker().orElseThrow(), stored.event().addr().orElse(""));
+            Loss loss = new Loss(
+                    new LostBroker(
+                            stored.event().cluster().orElse(""),
+                            member.group(),
+                            stored.id(),
+                            member.address(),
+                            stored.event().zone().orElse(""),
+                            RemovalReason.parse(stored.reason()),
+                            stored.at(),
+                            stored.lastSeen(),
+                            stored.outOfService()),
+                    event);
+            loss.wasConfirmed = stored.flags().wasConfirmed();
+            loss.idTaken = stored.flags().idTaken();
+            loss.dismissed = stored.flags().dismissed();
+            loss.demotedOnPurpose = stored.flags().demotedOnPurpose();
+            loss.replaced = stored.flags().replaced();
+            add(member, loss);
+        });
+    }
+
+    /** Returns no losses if all are intended, because the file exists only while it has something to report. */
+    synchronized List<StoredLosses.Broker> toStored() {
+        if (recent().findAny().isEmpty()) {
+            return List.of();
+        }
+        return losses.values().stream()
+                .map(loss -> new StoredLosses.Broker(
+                        loss.event.toJson(),
+                        loss.broker.id(),
+                        loss.broker.reason().label(),
+                        loss.broker.at(),
+                        loss.broker.lastSeen(),
+                        loss.broker.outOfService(),
+                        new StoredLosses.Flags(
+                                loss.wasConfirmed || isConfirmed(loss),
+                                loss.idTaken,
+                                loss.dismissed,
+                                loss.demotedOnPurpose,
+                                loss.replaced)))
+                .toList();
+    }
+
+    synchronized Map<String, List<String>> membersOfLossGroups() {
+        Set<String> groups = expectedGroups();
+        return members.stream()
+                .filter(member -> groups.contains(member.group()))
+                .sorted(Comparator.comparing(MemberKey::address))
+                .collect(Collectors.groupingBy(
+                        MemberKey::group, Collectors.mapping(MemberKey::address, Collectors.toList())));
+    }
+
+    private boolean succeedsLoss(BrokerLiveInfo live) {
+        return losses.values().stream()
+                .anyMatch(loss -> !loss.idTaken
+                        && loss.broker.id() == live.brokerId()
+                        && loss.broker.name().equals(live.brokerName()));
+    }
+
+    /** Treats the brokers that the start has copied from peers as if they had registered. */
+    synchronized void followCopied(List<BrokerLiveInfo> brokers) {
+        brokers.stream()
+                .filter(live -> !members.contains(MemberKey.of(live)) || succeedsLoss(live))
+                .forEach(this::follow);
+    }
+
+    private void follow(BrokerLiveInfo live) {
+        EventDetails details =
+                EventDetails.of(EventType.BROKER_REGISTERED, "registered").broker(live);
+        registered(MemberKey.of(live), live.brokerId(), new Event(eventLog.last(), clock.instant(), details));
+    }
+
+    /** Must be called before the events of the change are recorded. */
+    @Override
+    public void changed(RouteChange change, ChangeOrigin origin) {
+        for (RouteChange.Edit edit : change.edits()) {
+            if (edit instanceof RouteChange.MemberEdit member && member.after().isEmpty()) {
+                member.before().filter(live -> live.lease().isUnheard()).ifPresent(this::markUnheard);
+            }
+        }
+    }
+
+    private synchronized void markUnheard(BrokerLiveInfo removed) {
+        removedUnheard.add(MemberKey.of(removed));
     }
 
     private synchronized void update(Event event) {
-        if (event.details().kind() == EventType.DAEMON_STARTED) {
-            restoredLossesFrom = event.at().plus(REGISTRATION_WAIT);
-        }
         apply(event, false);
     }
 
@@ -184,7 +307,6 @@ public final class LostBrokers {
         switch (details.kind()) {
             case BROKER_REGISTERED, BROKER_CHANGED, BROKER_RECOVERED, BROKER_BORROWED -> {
                 if (restored || isRegistered(member)) {
-                    removeExpired(event.at());
                     registered(member, affected.id(), event);
                 }
             }
@@ -192,6 +314,7 @@ public final class LostBrokers {
                 if (restored || !isRegistered(member)) {
                     removed(member, affected.id(), event);
                 }
+                removedUnheard.remove(member);
             }
             case BROKER_DISMISSED -> {
                 Loss loss = losses.get(member);
@@ -215,6 +338,7 @@ public final class LostBrokers {
     }
 
     private void registered(MemberKey member, long id, Event event) {
+        removeExpired(event.at());
         Loss previous = losses.remove(member);
         boolean isSuccessor = takenOver.remove(member.group() + "/" + id);
         boolean isNew = members.add(member) && previous == null && !isSuccessor;
@@ -253,7 +377,8 @@ public final class LostBrokers {
     private static Optional<Loss> demotionOf(MemberKey member, @Nullable Loss previous, Event event) {
         if (previous != null && previous.isMissingMaster()) {
             Loss loss = new Loss(previous.broker.because(RemovalReason.DEMOTED, previous.broker.at()), event);
-            loss.restored = previous.restored;
+            loss.unheard = previous.unheard;
+            loss.wasConfirmed = previous.wasConfirmed;
             loss.dismissed = previous.dismissed;
             loss.demotedOnPurpose = previous.demotedOnPurpose || previous.broker.reason() == RemovalReason.UNREGISTERED;
             return Optional.of(loss);
@@ -261,7 +386,7 @@ public final class LostBrokers {
         return RemovalReason.of(event.details()).map(reason -> {
             Loss loss = new Loss(describe(member, MasterAddress.ID, reason, event), event);
             // The first registration after a start can report a failover whose new master has yet to register.
-            loss.restored = event.details().kind() == EventType.BROKER_REGISTERED;
+            loss.unheard = event.details().kind() == EventType.BROKER_REGISTERED;
             return loss;
         });
     }
@@ -282,6 +407,7 @@ public final class LostBrokers {
 
     private void removed(MemberKey member, long id, Event event) {
         members.remove(member);
+
         Instant newGroupAt = newGroups.remove(member.address());
         RemovalReason reason = RemovalReason.of(event.details()).orElse(null);
         if (reason == null) {
@@ -294,12 +420,17 @@ public final class LostBrokers {
                 ? previous.broker.because(reason, event.at())
                 : describe(member, wasDemoted ? MasterAddress.ID : id, reason, event);
         Loss loss = new Loss(broker, event);
+        loss.unheard = removedUnheard.contains(member);
         // A new group can take the address of a dead broker before that broker is evicted.
         loss.replaced = newGroupAt != null
                 && newGroupAt.isAfter(broker.lastSeen())
                 && members.stream().anyMatch(other -> other.address().equals(member.address()));
-        losses.put(member, loss);
         crashes.record(broker);
+        add(member, loss);
+    }
+
+    private void add(MemberKey member, Loss loss) {
+        losses.put(member, loss);
         int weight = losses.values().stream().mapToInt(Loss::weight).sum();
         for (var oldest = losses.values().iterator(); weight > LOSSES_MAX; oldest.remove()) {
             weight -= oldest.next().weight();
@@ -308,7 +439,7 @@ public final class LostBrokers {
 
     /** Returns the lost brokers, the latest first. */
     private synchronized List<Loss> current() {
-        return recent().filter(loss -> !loss.replaced && isCertain(loss))
+        return recent().filter(loss -> !loss.replaced && (loss.unheard || isConfirmed(loss)))
                 .sorted(Comparator.comparingLong(loss -> -loss.event.seq()))
                 .toList();
     }
@@ -320,22 +451,18 @@ public final class LostBrokers {
                 .filter(loss -> !loss.isIntended() && loss.broker.at().isAfter(oldest));
     }
 
-    /**
-     * A broker can have returned while this server was down, and a broker that lost its ID in a role switch can be
-     * about to register with another. Both get the time to register.
-     */
-    private boolean isCertain(Loss loss) {
-        Instant now = clock.instant();
-        if (loss.restored) {
-            return !now.isBefore(restoredLossesFrom);
+    /** A broker that lost its ID in a role switch can be about to register with another, so it gets the time for that. */
+    private boolean isConfirmed(Loss loss) {
+        if (loss.unheard) {
+            return !waitingTime.lasts();
         }
         return loss.broker.reason() != RemovalReason.NO_LONGER_REGISTERED
-                || !now.isBefore(loss.broker.at().plus(REGISTRATION_WAIT));
+                || !clock.instant().isBefore(loss.broker.at().plus(WaitingTime.LENGTH));
     }
 
-    /** Returns a number that increases whenever the list changes, also by the passing of time. */
+    /** Returns a number that increases whenever the losses change, also by the passing of time. */
     synchronized long version() {
-        List<Loss> current = current();
+        List<?> current = List.of(losses(), recent().toList());
         if (!current.equals(versioned)) {
             versioned = current;
             version++;
@@ -348,12 +475,14 @@ public final class LostBrokers {
         return current().stream().map(loss -> loss.broker).toList();
     }
 
-    /** Returns the losses of earlier runs that {@link #list} omits, because these brokers still have time to register. */
-    public synchronized List<LostBroker> beforeStart() {
-        return recent().filter(loss -> loss.restored && !loss.replaced && !isCertain(loss))
-                .map(loss -> loss.broker)
-                .filter(broker -> !broker.at().isAfter(restoredUntil))
-                .toList();
+    /** Returns the brokers of {@link #list}, divided by how certain their loss is. */
+    public synchronized Losses losses() {
+        Losses all = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        for (Loss loss : current()) {
+            List<LostBroker> unconfirmed = loss.wasConfirmed ? all.beforeStart() : all.awaited();
+            (isConfirmed(loss) ? all.confirmed() : unconfirmed).add(loss.broker);
+        }
+        return all;
     }
 
     /** Returns the dismissed and the uncertain losses too. A peer needs them for as long as it misses these brokers. */
@@ -379,6 +508,16 @@ public final class LostBrokers {
         return withoutTopics(list().stream());
     }
 
+    /** Returns the groups of all losses that are or can be reported. */
+    synchronized Set<String> expectedGroups() {
+        return recent().map(loss -> loss.broker.name()).collect(Collectors.toSet());
+    }
+
+    /** Returns those of the {@link #expectedGroups} that have no topics. */
+    synchronized Set<String> absentGroups() {
+        return withoutTopics(recent().map(loss -> loss.broker));
+    }
+
     /** Returns the groups without topics of which a new group has taken an address. */
     public synchronized Set<String> replacedGroups() {
         return withoutTopics(recent().filter(loss -> loss.replaced).map(loss -> loss.broker));
@@ -396,7 +535,7 @@ public final class LostBrokers {
      * @param group the name of a group, or {@code NAME/ID} or the address of one member
      * @param by the author
      */
-    public synchronized int dismiss(String group, String by) {
+    synchronized int dismiss(String group, String by) {
         List<LostBroker> dismissed = recent().map(loss -> loss.broker)
                 .filter(lost -> List.of(lost.name(), lost.name() + "/" + lost.id(), lost.address())
                         .contains(group))

@@ -21,8 +21,16 @@ public enum RemovalReason implements Labeled {
     DEMOTED;
 
     static Optional<RemovalReason> of(EventDetails event) {
+        return Optional.ofNullable(event.reason()).flatMap(RemovalReason::find);
+    }
+
+    static RemovalReason parse(String label) {
+        return find(label).orElseThrow(() -> new IllegalArgumentException("unknown reason of a removal"));
+    }
+
+    private static Optional<RemovalReason> find(String label) {
         return Stream.of(values())
-                .filter(reason -> reason.label().equals(event.reason()))
+                .filter(reason -> reason.label().equals(label))
                 .findFirst();
     }
 

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -72,6 +73,12 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         /** Whether {@link #retainTopics} has run. The lock of the enclosing object guards this field. */
         private boolean reduced;
 
+        /** The topics that operators have deleted since, each with its cluster. */
+        private final Set<List<String>> deleted = ConcurrentHashMap.newKeySet();
+
+        /** False if the limit of a file has cut the rows. */
+        private volatile boolean complete = true;
+
         private @Nullable Map<String, List<TopicQueueEntry>> index;
 
         GroupRemoval(
@@ -96,14 +103,24 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                     index.put(rows.topics().get(i), rows.queues().get(i));
                 }
             }
-            return index.getOrDefault(topic, List.of());
+            return withoutDeleted(topic, index.getOrDefault(topic, List.of()));
         }
 
-        /** Returns the number of topics for the limit. A long name counts as several topics. */
+        List<TopicQueueEntry> withoutDeleted(String topic, List<TopicQueueEntry> queues) {
+            Predicate<TopicQueueEntry> isDeleted = entry -> deleted.contains(List.of(clusterOf(entry), topic));
+            return deleted.isEmpty() || queues.stream().noneMatch(isDeleted)
+                    ? queues
+                    : queues.stream().filter(isDeleted.negate()).toList();
+        }
+
+        String clusterOf(TopicQueueEntry entry) {
+            return clusterOfGroup.getOrDefault(entry.brokerName(), "");
+        }
+
         long weight() {
             long weight = 0;
             for (String topic : rows.topics()) {
-                weight += Math.max(1, topic.length() / CHARACTERS_PER_TOPIC);
+                weight += weightOf(topic);
             }
             return weight;
         }
@@ -128,8 +145,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         }
 
         RemovedQueues describe(TopicQueueEntry entry) {
-            return new RemovedQueues(
-                    clusterOfGroup.getOrDefault(entry.brokerName(), ""), entry.declared(), reason, by, at);
+            return new RemovedQueues(clusterOf(entry), entry.declared(), reason, by, at);
         }
     }
 
@@ -197,6 +213,65 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         version++;
     }
 
+    /** Restores the removals of the selected groups. */
+    synchronized void restore(List<StoredLosses.Removal> stored, Predicate<String> groups) {
+        for (StoredLosses.Removal removal : stored) {
+            if (!removal.clusterOfGroup().keySet().stream().allMatch(groups)) {
+                continue;
+            }
+            List<String> topics = new ArrayList<>();
+            List<List<TopicQueueEntry>> queues = new ArrayList<>();
+            removal.topics().forEach((topic, entries) -> {
+                topics.add(topic);
+                queues.add(entries);
+            });
+            GroupRemoval restored = new GroupRemoval(
+                    new GroupQueuesRemoval(
+                            topics, queues, queues.stream().mapToInt(List::size).sum()),
+                    removal.clusterOfGroup(),
+                    RemovalReason.parse(removal.reason()),
+                    removal.by(),
+                    removal.at());
+            restored.complete = removal.topics().complete();
+            add(restored);
+        }
+    }
+
+    /** Returns the latest removal of each of these groups, the oldest first. The budget goes to the latest ones first. */
+    List<StoredLosses.Removal> toStored(Set<String> groups, StoredTopics.Budget budget) {
+        Map<String, GroupRemoval> latest = latestRemovals(groups);
+        Deque<StoredLosses.Removal> stored = new ArrayDeque<>();
+        for (GroupRemoval removal : latest.values().stream().distinct().toList()) {
+            Map<String, String> clusters = new TreeMap<>(removal.clusterOfGroup);
+            clusters.keySet().removeIf(group -> !removal.equals(latest.get(group)));
+            var topics = new StoredTopics.Builder(budget, clusters::containsKey, removal.complete);
+            GroupQueuesRemoval removed = removal.rows;
+            for (int i = 0; i < removed.topics().size(); i++) {
+                String topic = removed.topics().get(i);
+                topics.add(topic, removal.withoutDeleted(topic, removed.queues().get(i)));
+            }
+            stored.addFirst(
+                    new StoredLosses.Removal(clusters, removal.reason.label(), removal.by, removal.at, topics.build()));
+        }
+        return List.copyOf(stored);
+    }
+
+    /** Returns the latest removal of each of these groups, if it is known. The latest of all comes first. */
+    private synchronized Map<String, GroupRemoval> latestRemovals(Set<String> groups) {
+        Map<String, GroupRemoval> latest = new LinkedHashMap<>();
+        groupRemovals
+                .descendingIterator()
+                .forEachRemaining(removal -> removal.clusterOfGroup.keySet().stream()
+                        .filter(groups::contains)
+                        .forEach(group -> latest.putIfAbsent(group, removal)));
+        return latest;
+    }
+
+    /** Returns the number of topics as which a name counts for a limit. */
+    static int weightOf(String topic) {
+        return Math.max(1, topic.length() / CHARACTERS_PER_TOPIC);
+    }
+
     private static String orEmpty(@Nullable String text) {
         return Objects.requireNonNullElse(text, "");
     }
@@ -229,11 +304,11 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     /**
      * Attributes the latest removals of a topic to the operator. With {@code deleteTopicWithBrokerRegistration}, the brokers
-     * have removed the topic before the operator's request arrives.
+     * have removed the topic before the operator's request arrives. A lost group no longer makes the topic unavailable.
      */
     @Override
-    public void deletionRequested(String topic, String peer) {
-        for (RemovedQueues row : markDeleted(topic, peer, clock.instant())) {
+    public void deletionRequested(String topic, Predicate<String> clusters, String peer) {
+        for (RemovedQueues row : markDeleted(topic, clusters, peer, clock.instant())) {
             eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, "deleted by an operator")
                     .topic(topic)
                     .queues(row.cluster(), row.queues())
@@ -242,14 +317,31 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         }
     }
 
-    private synchronized List<RemovedQueues> markDeleted(String topic, String peer, Instant now) {
-        List<RemovedQueues> deleted = rows.getOrDefault(topic, Map.of()).values().stream()
-                .filter(row -> row.reason() == RemovalReason.NO_LONGER_REGISTERED)
-                .filter(row -> row.at().plus(DELETION_TIME).isAfter(now))
+    private synchronized List<RemovedQueues> markDeleted(
+            String topic, Predicate<String> clusters, String peer, Instant now) {
+        Map<String, RemovedQueues> byGroup = new TreeMap<>();
+        for (GroupRemoval removal : groupRemovals) {
+            for (TopicQueueEntry entry : removal.queuesOf(topic)) {
+                if (clusters.test(removal.clusterOf(entry))) {
+                    removal.deleted.add(List.of(removal.clusterOf(entry), topic));
+                    if (removal.absentGroups.contains(entry.brokerName())) {
+                        byGroup.put(entry.brokerName(), removal.describe(entry));
+                    }
+                }
+            }
+        }
+        rows.getOrDefault(topic, Map.of()).forEach((group, row) -> {
+            boolean isRecent = row.reason() == RemovalReason.NO_LONGER_REGISTERED
+                    && row.at().plus(DELETION_TIME).isAfter(now);
+            if (isRecent || (row.reason().isLossOfGroup() && clusters.test(row.cluster()))) {
+                byGroup.put(group, row);
+            }
+        });
+        List<RemovedQueues> deleted = byGroup.values().stream()
                 .map(row -> new RemovedQueues(row.cluster(), row.queues(), RemovalReason.DELETED, peer, now))
                 .toList();
         deleted.forEach(row -> put(topic, row));
-        version += deleted.size();
+        version++;
         return deleted;
     }
 
@@ -382,11 +474,10 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                 : row;
     }
 
-    /** Returns whether all unavailable topics of these removed groups are known. A restart and the limit make the server forget some. */
-    public synchronized boolean knowsAllTopicsOf(Set<String> groups) {
-        Set<String> known = new HashSet<>();
-        groupRemovals.forEach(removal -> known.addAll(removal.clusterOfGroup.keySet()));
-        return known.containsAll(groups);
+    /** Returns whether all unavailable topics of these removed groups are known. A limit or a missing file can prevent that. */
+    public boolean knowsAllTopicsOf(Set<String> groups) {
+        Map<String, GroupRemoval> latest = latestRemovals(groups);
+        return latest.size() == groups.size() && latest.values().stream().allMatch(removal -> removal.complete);
     }
 
     /** Returns the topics in the latest removal of each group. */
@@ -407,25 +498,23 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         if (groups.isEmpty()) {
             return;
         }
-        Map<String, GroupRemoval> latest = new HashMap<>();
+        Map<String, GroupRemoval> latest = latestRemovals(groups);
         List<Map.Entry<String, RemovedQueues>> restored = new ArrayList<>();
         synchronized (this) {
-            for (GroupRemoval removal : groupRemovals) {
-                removal.clusterOfGroup.keySet().forEach(group -> latest.put(group, removal));
-            }
             rows.forEach((topic, ofTopic) -> ofTopic.forEach((group, row) -> {
                 if (row.reason().isLossOfGroup() && groups.contains(group) && !latest.containsKey(group)) {
                     restored.add(Map.entry(topic, row));
                 }
             }));
         }
-        latest.keySet().retainAll(groups);
+
         restored.forEach(row -> action.accept(row.getKey(), row.getValue()));
         for (GroupRemoval removal : Set.copyOf(latest.values())) {
             GroupQueuesRemoval removed = removal.rows;
             for (int i = 0; i < removed.topics().size(); i++) {
                 String topic = removed.topics().get(i);
-                for (TopicQueueEntry entry : removed.queues().get(i)) {
+                for (TopicQueueEntry entry :
+                        removal.withoutDeleted(topic, removed.queues().get(i))) {
                     if (isDone.test(topic)) {
                         break;
                     }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,8 +51,8 @@ public final class RouteChangePublisher {
         /** Called when an operator has drained a group or ended its drain, even if nothing has changed. */
         default void permissionRequested(String group, boolean drained) {}
 
-        /** Called when an operator has deleted a topic, even if nothing has changed. */
-        default void deletionRequested(String topic, String peer) {}
+        /** Called when an operator has deleted a topic in these clusters, even if nothing has changed. */
+        default void deletionRequested(String topic, Predicate<String> clusters, String peer) {}
     }
 
     private final MinBrokerIdNotifier notifier;
@@ -171,9 +172,9 @@ public final class RouteChangePublisher {
     }
 
     /** Publishes the deletion of a topic by an operator. */
-    public void topicDeleted(String topic, RouteChange change, String peer) {
+    public void topicDeleted(String topic, Predicate<String> clusters, RouteChange change, String peer) {
         notifyListeners(change, new ChangeOrigin(peer));
-        listeners.forEach(listener -> listener.deletionRequested(topic, peer));
+        listeners.forEach(listener -> listener.deletionRequested(topic, clusters, peer));
         log.info(
                 "topic deleted topic={} rows={} from={}",
                 UntrustedText.sanitizeForLog(topic),

@@ -150,6 +150,24 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         }
     }
 
+    public Path directory() {
+        return settings.directory();
+    }
+
+    /** Returns whether the files in the directory are those of this server. */
+    boolean mayLoad() {
+        return isUsable() && !ownership.isForeign();
+    }
+
+    /** Returns whether this server may replace the files in the directory, after a call of {@link #claim}. */
+    boolean mayWrite() {
+        return isActive() && serving;
+    }
+
+    void claim() throws IOException {
+        ownership.claim();
+    }
+
     private boolean hasOwnBrokers() {
         return routes.brokers().stream().anyMatch(BrokerLiveInfo::hasRegisteredHere);
     }

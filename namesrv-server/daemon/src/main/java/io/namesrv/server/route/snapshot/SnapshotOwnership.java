@@ -85,6 +85,7 @@ public final class SnapshotOwnership {
         }
         if (isForeign()) {
             new SnapshotDirectory(directory).deleteOlderThan(Long.MAX_VALUE, List.of());
+            Files.deleteIfExists(directory.resolve(LossFile.NAME));
             FileOperations.syncDirectory(directory);
             Optional<FileOwnership> previous = ownership.otherOwner();
             if (previous.isPresent()) {

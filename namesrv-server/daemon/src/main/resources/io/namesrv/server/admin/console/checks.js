@@ -9,6 +9,8 @@ import {
   skipReasonOf,
   summaryBadges,
   summaryText,
+  waiting,
+  waitingCard,
 } from './problems.js';
 
 /** The server repeats a check for each request of these pages. */
@@ -18,7 +20,8 @@ const skipReason = reason => [badge('muted', t`Skipped`), t`: `, detail(reason)]
 
 function result(check) {
   if (check.total) return [summaryBadges([check]), check.skipped && h.div(skipReason(check.skipped))];
-  return check.skipped ? skipReason(check.skipped) : okBadge(true);
+  if (check.skipped) return skipReason(check.skipped);
+  return waiting() ? badge('muted', t`OK so far`) : okBadge(true);
 }
 
 const unusedSilence = entry => hint(t`The entry ${h.code(entry)} of checksSilenced matches no problem.`);
@@ -31,6 +34,7 @@ export function checks(page) {
     const sorted = report.checks.toSorted(bySeverity);
     return [
       summaryText(sorted, sorted.filter(check => check.skipped).length),
+      waitingCard(),
       sorted.filter(check => check.total).map(problemCard),
       h.h2(t`All checks`),
       table(t`Checks`, sorted, check => check.name, [
@@ -54,7 +58,7 @@ export function check(page) {
   page.show({list: {path, seconds: CHECK_SECONDS}}, ({list: {items, total, skipped, severity, meaning}}) => [
     checkTitle(name),
     skipped && h.p(skipReason(skipped)),
-    total === 0 && !skipped && h.p(badge('ok', t`No problems`)),
+    total === 0 && !skipped && h.p(summaryBadges([])),
     page.withPager(items.length > 0 && findingsCard({name, severity, meaning, total, findings: items}), total),
   ]);
 }

@@ -30,6 +30,7 @@ export const CHINESE_DETAILS = {
   'responds again': '已恢复响应',
   'borrowed from peer {}': '从节点 {0} 借用',
   'no longer reported as lost': '不再报告为失联',
+  'lacking topics are no longer reported': '不再报告缺少的主题',
   'minimum broker ID of the group is {} at {}': '该组的最小 Broker ID 为 {0}，地址为 {1}',
   '{} of {} brokers are overdue, eviction is delayed by 30 s': '{1} 个 Broker 中有 {0} 个心跳逾期，剔除推迟 30 秒',
   'write permission of {} removed': '已移除 {0}的写权限',

@@ -90,12 +90,12 @@ export const CHINESE_DIAGNOSES = {
   'Start the broker.': '启动该 Broker。',
   'Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on their broker, and the queue of a message key changes. Add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '启动该 Broker。如果仍无法恢复，该命令会在其他 Broker 组上创建该主题。已存储的消息仍留在原 Broker 上，消息 Key 对应的队列会改变。message.type 等属性请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, first follow docs/operate.md#replace-the-store-of-a-master, or its slave may stop replicating. No command is suggested, because the group is not in service, or the topics are static. Create them again with mqadmin, or remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请先按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作，否则其 Slave 可能停止复制。该组未在正常服务，或这些主题是静态主题，因此没有给出命令。请用 mqadmin 重新创建它们；不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, first follow docs/operate.md#replace-the-store-of-a-master, or its slave may stop replicating. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请先按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作，否则其 Slave 可能停止复制。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, first follow docs/operate.md#replace-the-store-of-a-master, or its slave may stop replicating. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请先按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作，否则其 Slave 可能停止复制。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. No command is suggested, because the group is not in service, or the topics are static. Create them again with mqadmin, or remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。该组未在正常服务，或这些主题是静态主题，因此没有给出命令。请用 mqadmin 重新创建它们；不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Clients depend on other groups or on automatic creation, and cannot read the earlier messages of these topics from this master.':
     '客户端只能依靠其他组或自动创建，且无法从该 Master 读取这些主题此前的消息。',
   '{} Sends to {} fail if the broker does not create topics automatically.':
@@ -294,7 +294,6 @@ export const CHINESE_DIAGNOSES = {
   '{} is cut off from this name server.': '{0} 与本节点之间的链路中断。',
   '{} No peer has confirmed this, so the cause can be the link to this name server.':
     '{0}尚无其他节点确认，因此原因也可能是它与本节点之间的链路。',
-  '{} This name server has no peers to confirm this.': '{0}本节点没有可以确认这一点的其他节点。',
   '{} {} cannot hear it either.': '{0}{1} 也联系不上它。',
   '{} {} still hears from {}.': '{0}{1} 仍能收到 {2} 的心跳。',
   '{} {} still hear from {}.': '{0}{1} 仍能收到 {2} 的心跳。',
@@ -476,6 +475,33 @@ export const CHINESE_DIAGNOSES = {
     '这次离线发生在本节点启动之前，尚未得到确认。',
   '{} This is from before the start of this name server, and is not yet confirmed.':
     '{0}这是本节点启动之前的记录，尚未得到确认。',
+  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. The entry ends after a day.':
+    '请启动该 Broker。如果是有意下线，请执行 mqnamesrv dismiss 并给出其名称。该条目会在一天后消失。',
+  '{} If brokers were removed on purpose, run mqnamesrv dismiss NAME.':
+    '{0}如果这些 Broker 是有意下线的，请执行 mqnamesrv dismiss NAME。',
+  '{} This is not yet confirmed, because brokers still have time to register.':
+    '{0}这一点尚未确认，因为 Broker 仍有时间注册。',
+  'This name server has just started, and waits up to {} s for {} to register.':
+    '本节点刚刚启动，正在等待 {1} 注册，最多再等 {0} 秒。',
+  'This result rests on restored routes: this name server has not heard the master of {} since its start.':
+    '此结果基于恢复的路由：本节点自启动以来尚未收到 {0} 的 Master 的心跳。',
+  'This result rests on restored routes. A broker counts as a replacement only when it has registered, and this name server still waits for {}.':
+    '此结果基于恢复的路由。Broker 注册之后才会被视为替代者，本节点仍在等待 {0}。',
+  'Clients get a route for {}, but it is not yet confirmed that its brokers run.':
+    '客户端能获得 {0} 的路由，但尚未确认其 Broker 正在运行。',
+  'Clients get no route for {}. {}': '客户端无法获得 {0} 的路由。{1}',
+  'The brokers of this machine do not run.': '本机上的 Broker 没有运行。',
+  'When this name server started, no port of {} was open.': '本节点启动时，{0} 的端口未打开。',
+  'This name server has lost contact with {}.': '本节点已与{0} 失去联系。',
+  'The master of {} no longer registers topics that it had: {}.': '{0} 的 Master 不再注册它原有的以下主题：{1}。',
+  'The master of {} has fewer read queues than before it lost its store: {}.':
+    '{0} 的 Master 上，以下主题的读队列比存储丢失之前少：{1}。',
+  '{} It lacks at least {} topics, and this name server could not remember the others.':
+    '{0}它至少缺少 {1} 个主题，其余的本节点未能记住。',
+  'Stop the slave of {} now: its master has a new store, and the slave copies the empty tables within a minute.':
+    '请立即停止 {0} 的 Slave：其 Master 使用了新的存储，Slave 会在一分钟内复制空表。',
+  'The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group.':
+    '{0} 的 Master 使用了新的存储。如果本来就打算从空存储开始，请执行 mqnamesrv dismiss 并给出其组名。',
   'No other name server has confirmed the failure of {}.': '尚无其他节点确认{0} 的故障。',
   'Start the brokers.': '启动这些 Broker。',
   'Check the network between the brokers and this name server, and their namesrvAddr.':

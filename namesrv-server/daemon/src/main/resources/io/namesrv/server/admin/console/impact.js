@@ -1,5 +1,5 @@
 import {get} from './api.js';
-import {badge, brokerLink, duration, h, list, nameList, number, topicLink, withSize} from './dom.js';
+import {badge, brokerLink, duration, h, list, nameList, number, phrase, topicLink, withSize} from './dom.js';
 import {t} from './language.js';
 import {PAGE_SIZE} from './page.js';
 
@@ -35,7 +35,10 @@ function verdictBadge({loss, zoneMode}) {
 function verdict(result) {
   const stopped = duration(result.noticeMs.stopped);
   const failed = number(result.noticeMs.failed / 1000);
-  return h.p(verdictBadge(result), t` Clients notice a stop within ${stopped}, a failed machine within ${failed} s.`);
+  return [
+    h.p(verdictBadge(result), t` Clients notice a stop within ${stopped}, a failed machine within ${failed} s.`),
+    result.caveat && h.p(phrase(result.caveat)),
+  ];
 }
 
 /** What clients lose if the brokers in the address stop. */

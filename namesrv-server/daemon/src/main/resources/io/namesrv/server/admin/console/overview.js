@@ -18,7 +18,17 @@ import {eventTable, folded, loadNotable} from './events.js';
 import {allBrokers, groupBadge, heartbeat, legend, rank} from './heartbeat.js';
 import {detail, t} from './language.js';
 import {brokerMap, clusterHeading} from './map.js';
-import {isUrgent, otherProblems, outage, outageCard, problemCard, problems, summaryText} from './problems.js';
+import {
+  isUrgent,
+  otherProblems,
+  outage,
+  outageCard,
+  problemCard,
+  problems,
+  summaryText,
+  waiting,
+  waitingCard,
+} from './problems.js';
 
 /** The upper limit of the server's latency histogram. */
 const LATENCY_MAX_MILLIS = 2500;
@@ -59,6 +69,7 @@ function headline(status, brokers) {
   if (status.phase === 'loading') return t`Loading saved routes`;
   if (outage()) return phrase(outage().headline);
   if (problems()?.some(isUrgent) ?? true) return summaryText(problems());
+  if (waiting()) return t`Waiting for brokers to register again`;
   if (!brokers.length) return t`No brokers registered`;
   if (rank(brokers) === 2) return t`Waiting for brokers to register again`;
   if (rank(brokers) < 2) return t`Waiting for heartbeats`;
@@ -147,7 +158,7 @@ const firstSteps = () =>
 export function overview(page) {
   // Only the worst problem precedes the brokers, so that both are on the first screen.
   const worst = () => !outage() && problems()?.find(isUrgent);
-  page.drawProblems = () => (outage() ? outageCard(outage()) : worst() && problemCard(worst()));
+  page.drawProblems = () => [waitingCard(), outage() ? outageCard(outage()) : worst() && problemCard(worst())];
   const sources = {
     list: {path: () => 'brokers?', read: getAll},
     events: {path: () => 'events', read: (_, signal) => loadNotable(signal)},

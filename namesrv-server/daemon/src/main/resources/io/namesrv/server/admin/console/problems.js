@@ -92,6 +92,9 @@ export const problems = () => latest;
 /** Returns the summary of an outage, or null. */
 export const outage = () => report?.outage ?? null;
 
+/** Returns the brokers for which the server waits after its start, or null. */
+export const waiting = () => report?.waiting ?? null;
+
 /** Returns how many checks could not inspect everything. A server without peers has nothing to compare. */
 export const skippedChecks = () =>
   Object.keys(report?.skipped ?? {}).filter(name => connection.status.comparePeers || pageOf({name}) !== 'compare')
@@ -103,15 +106,19 @@ export const skipReasonOf = name => report?.skipped[name];
 export const urgentProblems = page => (problems() ?? []).filter(check => isUrgent(check) && pageOf(check) === page);
 
 /** Converts a response of /api/v1/problems to the form of /api/v1/checks. */
-export function groupByCheck({items, omitted, unavailableTopics}) {
+export function groupByCheck({items, omitted, unavailableTopics, moreUnavailableTopics}) {
   const checks = new Map();
   for (const {check: name, severity, meaning, cause, ...finding} of items) {
-    if (!checks.has(name)) checks.set(name, {name, severity, meaning, total: omitted[name] ?? 0, findings: []});
-    checks.get(name).findings.push({...finding, phrase: cause});
-    checks.get(name).total++;
+    if (!checks.has(name)) {
+      checks.set(name, {name, severity, meaning, total: omitted[name] ?? 0, unconfirmed: {}, findings: []});
+    }
+    const check = checks.get(name);
+    check.findings.push({...finding, phrase: cause});
+    check.total++;
+    if (severity !== check.severity) check.unconfirmed[severity] = (check.unconfirmed[severity] ?? 0) + 1;
   }
   return [...checks.values()].map(check =>
-    check.name === 'topic_unavailable' ? {...check, unavailableTopics} : check,
+    check.name === 'topic_unavailable' ? {...check, unavailableTopics, moreUnavailableTopics} : check,
   );
 }
 
@@ -142,11 +149,17 @@ export const isUrgent = ({severity}) => severity === 'error' || severity === 'wa
 export const bySeverity = (a, b) =>
   Object.keys(SEVERITIES).indexOf(a.severity) - Object.keys(SEVERITIES).indexOf(b.severity);
 
+/** Returns the number of a check's findings with a severity. One that is not yet confirmed has its own. */
+function totalOf({severity: usual, total, unconfirmed = {}}, severity) {
+  const confirmed = Object.values(unconfirmed).reduce((rest, number) => rest - number, total);
+  return (unconfirmed[severity] ?? 0) + (severity === usual ? confirmed : 0);
+}
+
 /** Returns the tone, number and text for each severity that has findings. */
 export const totals = checks =>
   Object.entries(SEVERITIES)
     .map(([severity, {tone, counted}]) => {
-      const total = checks.filter(check => check.severity === severity).reduce((sum, check) => sum + check.total, 0);
+      const total = checks.reduce((sum, check) => sum + totalOf(check, severity), 0);
       return {tone, total, text: counted(total)};
     })
     .filter(({total}) => total > 0);
@@ -155,13 +168,14 @@ export const totals = checks =>
 export function summaryText(checks, skipped = 0) {
   if (!checks) return checks === undefined ? t`Loading…` : t`Problems unknown`;
   const text = list(totals(checks).map(total => total.text)).join('');
-  if (skipped === 0) return text || t`No problems`;
-  const found = text || t`No problems found`;
+  if (skipped === 0) return text || (waiting() ? t`No problems so far` : t`No problems`);
+  const found = text || (waiting() ? t`No problems so far` : t`No problems found`);
   return t`${found}, ${count(skipped, 'check')} skipped`;
 }
 
 export function summaryBadges(checks, skipped = 0) {
-  if (!checks?.length) return badge(checks && skipped === 0 ? 'ok' : 'muted', summaryText(checks, skipped));
+  const isAllClear = checks && skipped === 0 && !waiting();
+  if (!checks?.length) return badge(isAllClear ? 'ok' : 'muted', summaryText(checks, skipped));
   return totals(checks).map(({tone, text}) => badge(tone, text));
 }
 
@@ -204,7 +218,9 @@ const moreLink = (href, total) => h.a({href, class: 'nowrap'}, t`${number(total)
 /** This command is not among the commands of the finding, because it repairs nothing. */
 const dismissal = broker =>
   hint(
-    t`If it was removed on purpose, run on each name server: `,
+    connection.status.comparePeers
+      ? t`If it was removed on purpose, run on each name server: `
+      : t`If it was removed on purpose, run: `,
     copyable(`mqnamesrv dismiss ${broker.startsWith('-') ? '-- ' : ''}${shellQuoted(withEscapes(broker))}`, t`command`),
   );
 
@@ -246,11 +262,14 @@ function adviceParts(check, findings, max, heading) {
   ];
 }
 
+const topicCount = ({unavailableTopics: topics, moreUnavailableTopics}) =>
+  moreUnavailableTopics ? t`at least ${count(topics, 'topic')}` : count(topics, 'topic');
+
 /** Draws a check with its effect, and for each action up to `max` causes and the commands. */
 export function findingsCard(check, max = Infinity) {
   // One finding can stand for many topics.
   const {name, severity, total, findings, unavailableTopics: topics} = check;
-  const size = topics > 1 ? count(topics, 'topic') : total > 1 && count(total, 'finding');
+  const size = topics > 1 ? topicCount(check) : total > 1 && count(total, 'finding');
   const sizeLink = size && h.small(h.a({href: url('check', name)}, size));
   const heading = h.h2(severityBadge(severity), ' ', checkTitle(name), ' ', sizeLink);
   const actions = [...new Set(findings.map(({advice}) => advice))];
@@ -296,6 +315,10 @@ export const otherProblems = () => (problems() ?? []).filter(check => !repeatsOu
 
 /** An outage is red like its critical alert, even if all its findings are warnings. */
 const outageBadge = () => badge('error', t`Outage`);
+
+/** Draws for which brokers the server waits after its start, and for how long. */
+export const waitingCard = () =>
+  waiting() && card('info', 'waiting', h.p(badge('muted', t`Just started`), ' ', phrase(waiting().text)));
 
 /** Draws the state of the cluster for the header. */
 export const stateBadges = () =>

@@ -143,9 +143,8 @@ class WriteStopDaemonTest {
         assertThat(permissions(route("shared").with("__ZONE_MODE", true).with("__ZONE_NAME", "z1")))
                 .isEqualTo("b1=6");
         assertThat(problems())
-                .containsExactly(
-                        "b1/0 at " + first.address()
-                                + " does not respond. This name server has no peers to confirm this. Its writes are stopped where another group can take them.");
+                .containsExactly("b1/0 at " + first.address()
+                        + " does not respond. Its writes are stopped where another group can take them.");
         assertThat(http.get("/metrics").body()).contains("_brokers_silent 1.0", "_groups_write_stopped 1.0");
 
         first.setSuspended(false);

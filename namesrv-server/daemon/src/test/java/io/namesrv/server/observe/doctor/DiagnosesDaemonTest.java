@@ -197,7 +197,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         daemon.register(broker(1, "orders"));
         clock.advance(71_000);
 
-        String cause = "The heartbeat of b1/0 at 10.1.0.2:10911 is late." + NO_PEERS;
+        String cause = "The heartbeat of b1/0 at 10.1.0.2:10911 is late.";
         assertThat(problems()).containsExactly("broker_late: " + cause);
         assertThat(verdict("orders")).startsWith("Clients get a route for orders, but their requests can fail.", cause);
 

@@ -408,7 +408,9 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4));
         assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED);
         assertThat(verdict("orders"))
-                .startsWith("Producers cannot send to orders: it is read-only, which its master has not confirmed.");
+                .startsWith("The master of b1 no longer registers topics that are still in its routes: orders."
+                        + " This is from before the start of this name server, and is not yet confirmed.")
+                .endsWith(REPAIR);
 
         daemon.register(master.topics(OWN, BILLS));
         clock.advance(3_001);
@@ -429,7 +431,7 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
 
         assertThat(permissionSteps("orders")).startsWith(NOT_CONFIRMED);
         assertThat(verdict("orders"))
-                .startsWith("Producers cannot send to orders: b1 has it read-only and b2 is drained.");
+                .startsWith("Producers cannot send to orders: b1 stopped registering it and b2 is drained.");
     }
 
     @Test

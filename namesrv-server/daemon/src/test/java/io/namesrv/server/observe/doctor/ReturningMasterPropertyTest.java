@@ -377,8 +377,10 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
     }
 
     private void assertOnlyLackingTopicsAreReported() throws Exception {
+        // A restarted server rejects a single topic until its broker has registered, and says that it still waits.
         for (String problem : problems()) {
             groups.stream()
+                    .filter(group -> !problem.contains("not yet confirmed"))
                     .filter(group -> problem.contains("The master of " + group.name + " no longer"))
                     .forEach(group -> assertThat(TOPICS)
                             .as("%s after %s", problem, history)

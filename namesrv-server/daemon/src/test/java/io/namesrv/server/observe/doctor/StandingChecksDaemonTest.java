@@ -147,7 +147,7 @@ class StandingChecksDaemonTest extends ChecksFixture {
         put("WRITE_PERM_WIPED", "b3", "no time");
 
         awaitFindings(
-                "group_without_master: b1 has no master. []",
+                "group_without_master: b1 has no master. This is not yet confirmed, because brokers still have time to register. []",
                 "write_perm_withheld: b2 has been drained for more than a day. []",
                 "mqnamesrv drain b2 --undo",
                 "group_drained: b3 is drained. []",

@@ -50,7 +50,7 @@ class StoppedBrokersDaemonTest extends ProblemsFixture {
                 .containsExactly(tuple("stopped before this server started, its port is closed", "stopped"));
         assertThat(problems())
                 .contains("broker_lost: b1/0 at PEER had stopped when this name server started and has not returned."
-                        + NO_PEERS);
+                        + " This is not yet confirmed, because brokers still have time to register.");
 
         daemon.register(local);
         assertThat(problems()).isEmpty();

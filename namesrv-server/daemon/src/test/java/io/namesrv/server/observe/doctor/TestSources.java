@@ -47,7 +47,7 @@ public final class TestSources {
         return new ClusterSources(
                 routes,
                 new KVConfigManager(Map.of(), table -> {}, Runnable::run, KVConfigManager.Limits.NONE),
-                RemovalHistory.create(routes, eventLog, Clock.systemUTC(), 1),
+                new RemovalHistory(routes, eventLog, Clock.systemUTC(), MonotonicClock.system(), 1),
                 new RegistrationAnomalies(routes, clock),
                 new Lockouts(clock),
                 silence,
@@ -79,6 +79,14 @@ public final class TestSources {
         CommandSuggester suggester = new CommandSuggester("ns:9876", "ns:9876", false, true, false);
         ClusterSources sources = of(TestRoutes.create(() -> 0), new EventLog(1, Clock.systemUTC()), () -> 0);
         return new Inspection(
-                sources, layout, ClusterBalance.allOf(layout), Map.of(), Set.of(), TestConfig.of(), suggester, now);
+                sources,
+                layout,
+                ClusterBalance.allOf(layout),
+                Map.of(),
+                ExpectedQueues.NONE,
+                Set.of(),
+                TestConfig.of(),
+                suggester,
+                now);
     }
 }

@@ -19,9 +19,7 @@ import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.TestRoutes;
 import io.namesrv.server.event.Event;
-import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.event.EventType;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Clock;
@@ -29,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,14 +50,14 @@ class RemovalHistoryTest {
         Mockito.when(clock.instant()).thenAnswer(call -> now);
         routes = TestRoutes.create(() -> 0);
         events = new EventLog(1000, clock);
-        history = RemovalHistory.create(routes, events, clock, 4);
+        history = new RemovalHistory(routes, events, clock, () -> now.toEpochMilli(), 4);
     }
 
     private void restart() {
         List<Event> earlier = events.after(-1, 1000);
         start();
-        history.restore(earlier);
-        events.record(EventDetails.of(EventType.DAEMON_STARTED, ""));
+        history.restore(earlier, Optional.empty());
+        history.waitingTime().begin();
     }
 
     private RouteChange registration(String group, long id, int port, String... topics) {
@@ -99,17 +98,17 @@ class RemovalHistoryTest {
     void broker_is_lost_for_a_day() {
         register("a", 0, 1, "t");
         kill(1);
-        long version = history.version();
+        long version = history.update();
 
         assertThat(history.brokers().list())
                 .containsExactly(
                         new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now, now, false));
         assertThat(topicsOfLostGroups()).containsExactly("t");
-        assertThat(history.version()).isEqualTo(version);
+        assertThat(history.update()).isEqualTo(version);
 
         now = now.plus(Duration.ofDays(1));
 
-        assertThat(history.version()).isGreaterThan(version);
+        assertThat(history.update()).isGreaterThan(version);
         assertThat(lost()).isEmpty();
         assertThat(topicsOfLostGroups()).isEmpty();
     }
@@ -248,7 +247,10 @@ class RemovalHistoryTest {
         history.brokers().dismiss("dismissed", "bob");
 
         restart();
-        assertThat(lost()).isEmpty();
+        assertThat(history.brokers().losses().confirmed()).isEmpty();
+        assertThat(history.brokers().losses().beforeStart())
+                .extracting(LostBroker::address)
+                .containsExactly("h:4", "h:2", "h:1");
         register("returns", 0, 2, "r");
         register("switched", 0, 5);
         now = now.plus(REGISTRATION_WAIT);

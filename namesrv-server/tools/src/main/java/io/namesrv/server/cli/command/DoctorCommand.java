@@ -90,8 +90,10 @@ public final class DoctorCommand extends AdminCommand {
         CheckReport report = fetch(client, "/api/v1/checks", CheckReport.class);
         if (!json()) {
             ProblemList problems = ProblemList.of(report);
-            new ProblemPrinter(terminal(), client.host()).print(problems);
-            printResults(report.checks());
+            ProblemPrinter printer = new ProblemPrinter(terminal(), client.host());
+            printer.print(problems);
+            printResults(report.checks(), report.waiting().isPresent());
+            printer.printWaiting(problems);
             report.checks().stream()
                     .flatMap(check -> check.unusedSilences().stream())
                     .forEach(entry -> terminal().line("note: checksSilenced: " + entry + " matches no finding"));
@@ -107,7 +109,7 @@ public final class DoctorCommand extends AdminCommand {
     }
 
     /** Prints a row for each check with findings and for each skipped check, and counts the others. */
-    private void printResults(List<CheckResult> checks) {
+    private void printResults(List<CheckResult> checks, boolean waits) {
         Table table = new Table(left("CHECK"), left("RESULT"));
         int passed = 0;
         List<CheckResult> problemsFirst = checks.stream()
@@ -124,7 +126,8 @@ public final class DoctorCommand extends AdminCommand {
             table.printTo(terminal());
             terminal().line("");
         }
-        terminal().line(new StyledText(Plurals.count(passed, "check") + " passed", AnsiStyle.GOOD));
+        String text = Plurals.count(passed, "check") + " passed";
+        terminal().line(waits ? StyledText.of(text + " so far") : new StyledText(text, AnsiStyle.GOOD));
     }
 
     private static StyledText result(CheckResult check) {

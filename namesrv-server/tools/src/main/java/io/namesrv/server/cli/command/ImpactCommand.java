@@ -56,6 +56,7 @@ public final class ImpactCommand extends AdminCommand {
         String members = brief ? ImpactPrinter.firstNames(names, names.size()) : String.join(", ", names);
         terminal().listLine("Without " + (members.isEmpty() ? "-" : members) + ":", AnsiStyle.HEADING);
         ImpactPrinter.lines(report.impact(), brief).forEach(terminal()::line);
+        report.caveat().ifPresent(caveat -> terminal().paragraph("", caveat.text()));
         String stopped = HumanReadable.millis(report.noticeMs().stopped());
         String failed = HumanReadable.millis(report.noticeMs().failed());
         terminal().line("Clients notice a stop within " + stopped + ", a failed machine within " + failed + ".");

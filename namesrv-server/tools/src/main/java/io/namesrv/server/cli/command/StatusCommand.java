@@ -49,6 +49,7 @@ public final class StatusCommand extends AdminCommand {
                 problems.ifPresent(printer::printUrgent);
                 createTable(status, fetchAbout(client), health, problems).printTo(terminal());
             }
+            problems.ifPresent(printer::printWaiting);
             for (HealthEndpoints.Outcome check : health.checks()) {
                 if (!check.ok()) {
                     terminal().line(new StyledText("failed ", AnsiStyle.BAD), check.name() + ": " + check.detail());
@@ -75,7 +76,8 @@ public final class StatusCommand extends AdminCommand {
         Optional<StyledText> counts = terminal().isBrief() && problems.outage().isEmpty()
                 ? ProblemPrinter.countsWithChecks(problems, DOCTOR_HINT)
                 : ProblemPrinter.counts(problems, DOCTOR_HINT);
-        return counts.orElse(new StyledText("none", AnsiStyle.GOOD));
+        return counts.orElse(
+                problems.waiting().isPresent() ? StyledText.of("none so far") : new StyledText("none", AnsiStyle.GOOD));
     }
 
     private void printCounts(Status status, About about, Health health, ProblemList problems, OutageSummary outage) {

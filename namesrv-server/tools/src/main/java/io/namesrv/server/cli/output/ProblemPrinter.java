@@ -130,6 +130,14 @@ public final class ProblemPrinter {
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 
+    /** Prints the brokers for which a server that has just started still waits, if there are any. */
+    public void printWaiting(ProblemList list) {
+        list.waiting()
+                .ifPresent(waiting -> terminal.paragraph(
+                        new StyledText("WAITING ", AnsiStyle.HEADING),
+                        waiting.text().text()));
+    }
+
     /** Prints the summary of an outage, and a line for each check that adds something to it. */
     public void printOverview(OutageSummary outage, ProblemList list) {
         printOutage(outage, list.at());

@@ -123,7 +123,7 @@ class LargeOutageDaemonTest {
         awaitSummary(
                 "All 40 brokers " + size + " unavailable.",
                 "The network of this name server is the first suspect.",
-                "No other name server has confirmed the failure of these brokers.");
+                "This name server has lost contact with these brokers.");
     }
 
     @ParameterizedTest

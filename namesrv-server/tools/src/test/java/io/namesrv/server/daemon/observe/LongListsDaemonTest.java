@@ -102,7 +102,7 @@ class LongListsDaemonTest extends ProblemsFixture {
             clock.advance(3_000);
         }
 
-        assertThat(run("status").out()).contains(" 110 errors; see mqnamesrv doctor");
+        assertThat(run("status").out()).contains(" 110 warnings; see mqnamesrv doctor");
     }
 
     @Test

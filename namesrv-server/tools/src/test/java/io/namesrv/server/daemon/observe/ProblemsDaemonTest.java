@@ -137,8 +137,7 @@ class ProblemsDaemonTest extends ProblemsFixture {
         clock.advance(71_000);
         daemon.register(broker(2, "orders"));
 
-        assertThat(problems())
-                .containsExactly("broker_late: The heartbeat of b1/0 at 10.1.0.2:10911 is late." + NO_PEERS);
+        assertThat(problems()).containsExactly("broker_late: The heartbeat of b1/0 at 10.1.0.2:10911 is late.");
         assertThat(run("doctor").out()).contains("\n  Action: " + Advice.CHECK_FIRST.text() + "\n");
         assertThat(run("impact", "b2").out())
                 .startsWith("Without b2/0:\n  1 topic would have no writable queue\n    orders\n");

@@ -36,6 +36,8 @@ public enum Advice implements Labeled {
             "Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on "
                     + "their broker, and the queue of a message key changes. Add attributes such as message.type with -a."
                     + Advice.NEW_QUEUES_WARNING),
+    START_OR_DISMISS_EVERYWHERE("Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on"
+            + " each name server. The entry ends after a day."),
     RESTORE_TOPICS(Advice.RESTORE_OR_CREATE + Advice.NEW_QUEUES_WARNING),
     RESTORE_READ_ONLY_TOPICS(Advice.RESTORE_OR_CREATE
             + " This name server has seen some topics only as read-only, and does not know their declared permission, so check -p."
@@ -89,7 +91,7 @@ public enum Advice implements Labeled {
             " Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.";
 
     private static final String LOST_STORE =
-            "If the master has lost its store, first follow docs/operate.md#replace-the-store-of-a-master, or its slave may stop replicating. ";
+            "If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. ";
 
     private static final String RESTORE_OR_CREATE = LOST_STORE
             + "The commands create the topics again. Add attributes such as message.type with -a. "

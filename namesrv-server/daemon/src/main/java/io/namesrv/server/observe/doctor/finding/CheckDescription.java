@@ -44,8 +44,7 @@ public record CheckDescription(Severity severity, String meaning, String advice)
             case BROKER_LOST ->
                 Severity.WARNING.describe(
                         "Clients cannot use the broker. Its messages can be read only from another member of its group.",
-                        "Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on"
-                                + " each name server. The entry ends after a day.");
+                        "Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. The entry ends after a day.");
             case BROKER_BORROWED ->
                 Severity.WARNING.describe(
                         "Clients get the routes of the broker only as long as a peer confirms it.",

@@ -19,24 +19,26 @@ public record CheckReport(
         long total,
         List<CheckResult> checks,
         TruncatedNames topicsInDoubt,
-        Optional<OutageSummary> outage) {
+        Optional<OutageSummary> outage,
+        Optional<Waiting> waiting) {
+
     /** Creates a report, and counts its findings. */
     public static CheckReport of(
             Instant at,
             long tookMs,
             List<CheckResult> checks,
             TruncatedNames topicsInDoubt,
-            Optional<OutageSummary> outage) {
+            Optional<OutageSummary> outage,
+            Optional<Waiting> waiting) {
         long total = checks.stream()
-                .filter(check -> !check.severity().equals(Severity.INFO.label()))
-                .mapToLong(CheckResult::total)
+                .mapToLong(check -> check.total() - check.total(Severity.INFO))
                 .sum();
-        return new CheckReport(at, tookMs, total, checks, topicsInDoubt, outage);
+        return new CheckReport(at, tookMs, total, checks, topicsInDoubt, outage, waiting);
     }
 
     /** Returns a copy for a response. {@code shortener} selects the findings of each check. */
     public CheckReport shortened(UnaryOperator<CheckResult> shortener) {
         TruncatedNames first = TruncatedNames.of(topicsInDoubt.items().stream(), Findings.LIMIT);
-        return new CheckReport(at, tookMs, total, checks.stream().map(shortener).toList(), first, outage);
+        return new CheckReport(at, tookMs, total, checks.stream().map(shortener).toList(), first, outage, waiting);
     }
 }

@@ -6,15 +6,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The result of one check.
  *
- * @param severity the label of a {@link Severity}
+ * @param severity the label of the {@link Severity} of the check, or of its worst finding if none is confirmed
  * @param meaning what the findings mean for clients
  * @param advice what to do
  * @param skipped why the check could not inspect everything; empty if it could
- * @param total the number of findings that are not silenced
+ *
  * @param silenced the number of findings that {@code checksSilenced} hides
  * @param findings sorted by ID; can be fewer than {@code total}
  * @param unusedSilences the entries of {@code checksSilenced} that hide nothing; empty if the check was skipped
@@ -25,7 +26,7 @@ public record CheckResult(
         String meaning,
         String advice,
         Optional<String> skipped,
-        long total,
+        @Inline Counts counts,
         long silenced,
         List<Finding> findings,
         List<String> unusedSilences,
@@ -34,9 +35,61 @@ public record CheckResult(
     /**
      * The number of topics in the findings of {@code topic_unavailable}; 0 for other checks.
      *
+     * @param moreUnavailableTopics whether further topics can be unavailable, because a limit or a restart has hidden them
      * @param byGroup the number in the findings about each group
      */
-    public record Unavailable(long unavailableTopics, @Omit Map<String, Long> byGroup) {}
+    public record Unavailable(
+            long unavailableTopics,
+            boolean moreUnavailableTopics,
+            @Omit Map<String, Long> byGroup) {}
+
+    /**
+     * The number of findings that are not silenced.
+     *
+     * @param unconfirmed the number of these findings for each value of {@link Finding#unconfirmed}
+     */
+    public record Counts(long total, Map<String, Long> unconfirmed) {
+        public long confirmed() {
+            return total
+                    - unconfirmed.values().stream().mapToLong(Long::longValue).sum();
+        }
+
+        private static Counts of(List<Finding> findings) {
+            return new Counts(
+                    findings.size(),
+                    findings.stream()
+                            .flatMap(finding -> finding.unconfirmed().stream())
+                            .collect(Collectors.groupingBy(severity -> severity, Collectors.counting())));
+        }
+    }
+
+    public long total() {
+        return counts.total();
+    }
+
+    /** Returns the number of findings with a severity. */
+    public long total(Severity level) {
+        return counts.unconfirmed().getOrDefault(level.label(), 0L)
+                + (severity.equals(level.label()) ? counts.confirmed() : 0);
+    }
+
+    /** Returns a copy without the findings that are not yet confirmed, which must start no alert. */
+    public CheckResult confirmed() {
+        List<Finding> confirmed = findings.stream()
+                .filter(finding -> finding.unconfirmed().isEmpty())
+                .toList();
+        return new CheckResult(
+                name,
+                severity,
+                meaning,
+                advice,
+                skipped,
+                new Counts(counts.confirmed(), Map.of()),
+                silenced,
+                confirmed,
+                unusedSilences,
+                unavailable);
+    }
 
     public long unavailableTopics() {
         return unavailable.unavailableTopics();
@@ -44,7 +97,7 @@ public record CheckResult(
 
     /** Returns a copy for a response, with only the first findings. */
     public CheckResult shortened() {
-        return with(total, findings, unavailable);
+        return with(counts, findings, unavailable);
     }
 
     /** Like {@link #shortened}, but lists and counts only the findings about a broker group and its members. */
@@ -52,23 +105,29 @@ public record CheckResult(
         List<Finding> own = findings.stream()
                 .filter(finding -> finding.subjects().groups().contains(group))
                 .toList();
-        return with(own.size(), own, new Unavailable(unavailable.byGroup().getOrDefault(group, 0L), Map.of()));
+        return with(
+                Counts.of(own),
+                own,
+                new Unavailable(
+                        unavailable.byGroup().getOrDefault(group, 0L), unavailable.moreUnavailableTopics(), Map.of()));
     }
 
     /** Returns a copy in which the findings with an unknown start have this time. */
     public CheckResult foundBy(Instant time) {
         return with(
-                total, findings.stream().map(finding -> finding.startedBy(time)).toList(), unavailable);
+                counts,
+                findings.stream().map(finding -> finding.startedBy(time)).toList(),
+                unavailable);
     }
 
     /** Returns whether the check reports groups, and this result has only its first findings. */
     public boolean omitsGroups() {
-        return total > findings.size()
+        return total() > findings.size()
                 && findings.stream()
                         .anyMatch(finding -> !finding.subjects().groups().isEmpty());
     }
 
-    private CheckResult with(long count, List<Finding> all, Unavailable topics) {
+    private CheckResult with(Counts count, List<Finding> all, Unavailable topics) {
         List<Finding> first =
                 all.stream().limit(Findings.LIMIT).map(Finding::shortened).toList();
         return new CheckResult(

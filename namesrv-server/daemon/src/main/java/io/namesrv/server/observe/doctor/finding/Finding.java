@@ -6,6 +6,7 @@ import io.namesrv.server.json.TruncatedNames;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A problem of one object. All texts can contain names from peers.
@@ -16,6 +17,8 @@ import java.util.List;
  * @param since the start of the problem, or the first run that found it if the start is unknown
  * @param affected the other topics, brokers or name servers that are involved; can be truncated
  * @param affectedOmitted the number of further names that {@code affected} lacks
+ * @param unconfirmed the label of its {@link Severity} while a broker can still end it by registering after the start of
+ *     this server; empty if the severity of the check applies
  */
 public record Finding(
         String id,
@@ -26,10 +29,21 @@ public record Finding(
         List<String> affected,
         long affectedOmitted,
         @Inline Subjects subjects,
-        @Inline Repair repair) {
+        @Inline Repair repair,
+        Optional<String> unconfirmed) {
     /** Creates a finding whose start is unknown, and that is about no group or topic. */
     public Finding(String object, Phrase cause) {
-        this(object, object, cause.text(), cause, Instant.MAX, List.of(), 0, Subjects.NONE, Repair.NONE);
+        this(
+                object,
+                object,
+                cause.text(),
+                cause,
+                Instant.MAX,
+                List.of(),
+                0,
+                Subjects.NONE,
+                Repair.NONE,
+                Optional.empty());
     }
 
     public static Finding ofGroup(String group, Phrase cause) {
@@ -49,31 +63,47 @@ public record Finding(
     public Finding aboutTopics(TruncatedNames topics) {
         long omitted = topics.total() - topics.items().size();
         Subjects all = new Subjects(subjects.groups(), topics.items());
-        return new Finding(id, object, cause, phrase, since, topics.items(), omitted, all, repair);
+        return new Finding(id, object, cause, phrase, since, topics.items(), omitted, all, repair, unconfirmed);
     }
 
     /** Returns a copy that lists other names, such as clients or addresses. */
     public Finding affecting(List<String> names) {
-        return new Finding(id, object, cause, phrase, since, names, 0, subjects, repair);
+        return new Finding(id, object, cause, phrase, since, names, 0, subjects, repair, unconfirmed);
     }
 
     public Finding identifiedBy(String other) {
-        return new Finding(other, object, cause, phrase, since, affected, affectedOmitted, subjects, repair);
+        return new Finding(
+                other, object, cause, phrase, since, affected, affectedOmitted, subjects, repair, unconfirmed);
     }
 
     public Finding withCause(Phrase text) {
-        return new Finding(id, object, text.text(), text, since, affected, affectedOmitted, subjects, repair);
+        return new Finding(
+                id, object, text.text(), text, since, affected, affectedOmitted, subjects, repair, unconfirmed);
     }
 
     /** Returns a copy that has started at the given time at the latest. */
     public Finding startedBy(Instant time) {
         Instant start = time.isBefore(since) ? time : since;
-        return new Finding(id, object, cause, phrase, start, affected, affectedOmitted, subjects, repair);
+        return new Finding(id, object, cause, phrase, start, affected, affectedOmitted, subjects, repair, unconfirmed);
+    }
+
+    Finding unconfirmedAs(Optional<Severity> severity) {
+        return new Finding(
+                id,
+                object,
+                cause,
+                phrase,
+                since,
+                affected,
+                affectedOmitted,
+                subjects,
+                repair,
+                severity.map(Severity::label));
     }
 
     /** Returns a copy with another repair. */
     public Finding repairedBy(Repair other) {
-        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, subjects, other);
+        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, subjects, other, unconfirmed);
     }
 
     /** Returns a copy with the repair of the affected names. The repair is partial if names are omitted. */
@@ -104,10 +134,20 @@ public record Finding(
     public Finding shortened() {
         List<String> names = affected.stream().limit(Findings.LIMIT).toList();
         long omitted = affectedOmitted + affected.size() - names.size();
-        return new Finding(id, object, cause, phrase, since, names, omitted, subjects.shortened(), repair.shortened());
+        return new Finding(
+                id,
+                object,
+                cause,
+                phrase,
+                since,
+                names,
+                omitted,
+                subjects.shortened(),
+                repair.shortened(),
+                unconfirmed);
     }
 
     private Finding with(Subjects other) {
-        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, other, repair);
+        return new Finding(id, object, cause, phrase, since, affected, affectedOmitted, other, repair, unconfirmed);
     }
 }

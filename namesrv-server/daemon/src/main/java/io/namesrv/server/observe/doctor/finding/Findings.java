@@ -5,8 +5,10 @@ import io.namesrv.server.json.NameSampler;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,10 +65,12 @@ public final class Findings {
     private final NameSampler<Supplier<Finding>> describers;
     private final Set<String> ids = new HashSet<>();
     private final Map<String, Long> unavailableByGroup = new HashMap<>();
+    private final Map<Severity, Long> unconfirmed = new EnumMap<>(Severity.class);
     private Optional<String> skipped = Optional.empty();
 
     private long silenced;
     private long unavailableTopics;
+    private boolean moreUnavailableTopics;
 
     /** @param silences the entries of {@code checksSilenced} */
     public Findings(CheckName check, List<String> silences) {
@@ -95,16 +99,29 @@ public final class Findings {
     }
 
     public void add(Finding finding) {
-        add(finding.id(), finding.object(), () -> finding);
+        add(finding, Optional.empty());
+    }
+
+    /** @param unconfirmedAs see {@link Finding#unconfirmed} */
+    public void add(Finding finding, Optional<Severity> unconfirmedAs) {
+        add(finding.id(), finding.object(), unconfirmedAs, () -> finding);
     }
 
     /** Adds a finding for each object. {@code describer} is called only for the findings that somebody reads. */
     public void addAll(List<String> objects, Function<String, Finding> describer) {
-        objects.forEach(object -> add(object, object, () -> describer.apply(object)));
+        addAll(objects, object -> Optional.empty(), describer);
+    }
+
+    /** @param unconfirmedAs see {@link Finding#unconfirmed} */
+    public void addAll(
+            List<String> objects,
+            Function<String, Optional<Severity>> unconfirmedAs,
+            Function<String, Finding> describer) {
+        objects.forEach(object -> add(object, object, unconfirmedAs.apply(object), () -> describer.apply(object)));
     }
 
     /** Appends a number to an ID that is taken, because names of different kinds can be equal. */
-    private void add(String preferredId, String object, Supplier<Finding> describer) {
+    private void add(String preferredId, String object, Optional<Severity> unconfirmedAs, Supplier<Finding> describer) {
         if (countIfSilenced(object)) {
             return;
         }
@@ -112,8 +129,9 @@ public final class Findings {
         for (int number = 2; !ids.add(id); number++) {
             id = preferredId + "#" + number;
         }
+        unconfirmedAs.ifPresent(severity -> unconfirmed.merge(severity, 1L, Long::sum));
         if (window.selection().test(id, object)) {
-            describers.add(id, describer);
+            describers.add(id, () -> describer.get().unconfirmedAs(unconfirmedAs));
         }
     }
 
@@ -128,6 +146,11 @@ public final class Findings {
     public void countUnavailableTopics(long count, Collection<String> groups) {
         unavailableTopics += count;
         groups.forEach(group -> unavailableByGroup.merge(group, count, Long::sum));
+    }
+
+    /** Records that further topics can be unavailable, whose names this server does not know. */
+    public void countUnknownTopics() {
+        moreUnavailableTopics = true;
     }
 
     /** Records why the check cannot inspect everything. */
@@ -171,16 +194,22 @@ public final class Findings {
 
     private CheckResult resultOf(List<Finding> findings) {
         CheckDescription description = CheckDescription.of(check);
+        Map<String, Long> bySeverity = new LinkedHashMap<>();
+        unconfirmed.forEach((severity, count) -> bySeverity.put(severity.label(), count));
+        var counts = new CheckResult.Counts(ids.size(), bySeverity);
+        Severity worst = counts.confirmed() > 0
+                ? description.severity()
+                : unconfirmed.keySet().stream().findFirst().orElse(description.severity());
         return new CheckResult(
                 check.label(),
-                description.severity().label(),
+                worst.label(),
                 description.meaning(),
                 description.advice(),
                 skipped,
-                ids.size(),
+                counts,
                 silenced,
                 findings,
                 skipped.isPresent() ? List.of() : silences.unused(),
-                new CheckResult.Unavailable(unavailableTopics, Map.copyOf(unavailableByGroup)));
+                new CheckResult.Unavailable(unavailableTopics, moreUnavailableTopics, Map.copyOf(unavailableByGroup)));
     }
 }

@@ -5,6 +5,7 @@ import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.TruncatedNames;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,10 @@ public record ProblemList(
         Map<String, Long> omitted,
         Map<String, String> skipped,
         long unavailableTopics,
+        boolean moreUnavailableTopics,
         TruncatedNames topicsInDoubt,
-        Optional<OutageSummary> outage) {
+        Optional<OutageSummary> outage,
+        Optional<Waiting> waiting) {
     /** A {@link Finding} with the {@link CheckDescription} of its check. */
     public record Problem(
             String check,
@@ -49,11 +52,12 @@ public record ProblemList(
         Map<String, String> skipped = new LinkedHashMap<>();
         for (CheckResult check : report.checks()) {
             check.skipped().ifPresent(reason -> skipped.put(check.name(), reason));
-            counts.merge(check.severity(), check.total(), Long::sum);
+            Stream.of(Severity.values())
+                    .forEach(severity -> counts.merge(severity.label(), check.total(severity), Long::sum));
             for (Finding finding : check.findings()) {
                 items.add(new Problem(
                         check.name(),
-                        check.severity(),
+                        finding.unconfirmed().orElse(check.severity()),
                         check.meaning(),
                         finding.id(),
                         finding.object(),
@@ -68,6 +72,8 @@ public record ProblemList(
                 omitted.put(check.name(), check.total() - check.findings().size());
             }
         }
+        List<String> severities = List.copyOf(counts.keySet());
+        items.sort(Comparator.comparing(problem -> severities.indexOf(problem.severity())));
         long unavailableTopics = report.checks().stream()
                 .mapToLong(CheckResult::unavailableTopics)
                 .sum();
@@ -78,7 +84,9 @@ public record ProblemList(
                 omitted,
                 skipped,
                 unavailableTopics,
+                report.checks().stream().anyMatch(check -> check.unavailable().moreUnavailableTopics()),
                 report.topicsInDoubt(),
-                report.outage());
+                report.outage(),
+                report.waiting());
     }
 }

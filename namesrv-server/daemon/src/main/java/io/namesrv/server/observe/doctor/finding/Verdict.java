@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor.finding;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +26,14 @@ public record Verdict(
     /** Returns a copy with the details of a topic that does not exist. */
     public Verdict forUnknownTopic(List<String> names, Optional<Boolean> created) {
         return new Verdict(ok, severity, sentences, names, commands, created);
+    }
+
+    /** Returns a copy with a second sentence that limits the first one. It changes no exit code. */
+    public Verdict withCaveat(Phrase caveat) {
+        List<Phrase> all = new ArrayList<>(sentences);
+        all.add(1, caveat);
+        return new Verdict(
+                ok, severity.or(() -> Optional.of(Severity.INFO.label())), all, similar, commands, createdBySend);
     }
 
     /** Returns the verdict while {@code needWaitForService} rejects all route queries. */

@@ -20,6 +20,7 @@ import io.namesrv.server.peer.directory.PeerBrokers;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.request.access.Lockout;
+import io.namesrv.server.route.change.LostBrokers;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import io.namesrv.server.route.change.RemovalReason;
 import java.time.Clock;
@@ -59,6 +60,8 @@ public final class OutageFinder {
      * @param since see {@link Outage#since}
      * @param observedAt the time of the last contact, of the first silence, or of the removal
      * @param lateAfterMillis the time without a contact after which a peer misses the broker too
+     * @param doubt why the observation proves no failure yet; empty if this server has heard the broker since its start, or
+     *     has waited long enough
      */
     private record Observation(
             BrokerIdentity broker,
@@ -67,13 +70,15 @@ public final class OutageFinder {
             Instant observedAt,
             long lateAfterMillis,
             String detail,
-            boolean outOfService) {
+            boolean outOfService,
+            Optional<Evidence> doubt) {
+
         Observation withKind(Kind other) {
-            return new Observation(broker, other, since, observedAt, lateAfterMillis, detail, outOfService);
+            return new Observation(broker, other, since, observedAt, lateAfterMillis, detail, outOfService, doubt);
         }
 
         Observation asOutOfService() {
-            return new Observation(broker, kind, since, observedAt, lateAfterMillis, detail, true);
+            return new Observation(broker, kind, since, observedAt, lateAfterMillis, detail, true, doubt);
         }
 
         Outage toOutage(Evidence evidence, List<String> witnesses, @Nullable Lockout lockout) {
@@ -152,29 +157,32 @@ public final class OutageFinder {
         List<Peer> peers = sources.servers().peers().stream().map(Peer::of).toList();
         List<Lockout> unidentified = unidentifiedLockouts();
         Set<List<String>> seen = new HashSet<>();
-        List<Outage> outages = observe(brokers).stream()
+        Duration waitingTime = sources.removals().waitingTime().remaining();
+        List<Outage> outages = observe(brokers, !waitingTime.isZero()).stream()
                 .filter(own -> own.kind() == Kind.DEMOTED
                         || seen.add(
                                 List.of(own.broker().brokerName(), own.broker().brokerAddr())))
                 .map(own -> consultPeers(peers, withPlannedWorkAt(peers, own), possibleLockout(own, unidentified)))
                 .toList();
-        return new GroupStates(groups, sticky.keySet(), outages, Map.of());
+        return new GroupStates(groups, sticky.keySet(), outages, Map.of()).withWaitingTime(waitingTime);
     }
 
     /**
      * Returns all observations, with causes first. The caller keeps only the first observation of each broker, so a
      * rejected broker is not also reported as late or removed.
      */
-    private List<Observation> observe(List<BrokerLiveInfo> brokers) {
+    private List<Observation> observe(List<BrokerLiveInfo> brokers, boolean waits) {
         Instant now = clock.instant();
         List<Observation> all = new ArrayList<>();
         sources.anomalies()
                 .rejections()
                 .forEach((broker, cause) -> all.add(undated(broker, Kind.REJECTED, cause, now)));
-        List<LostBroker> lostBrokers = sources.removals().brokers().list();
+        LostBrokers.Losses losses = sources.removals().brokers().losses();
         Stream.concat(
                         brokers.stream().map(BrokerIdentity::of),
-                        lostBrokers.stream().map(OutageFinder::identityOf))
+                        Stream.of(losses.confirmed(), losses.beforeStart(), losses.awaited())
+                                .flatMap(List::stream)
+                                .map(OutageFinder::identityOf))
                 .forEach(broker -> sources.anomalies()
                         .heartbeatDenial(broker)
                         .ifPresent(cause -> all.add(undated(broker, Kind.REJECTED, cause, now))));
@@ -185,14 +193,16 @@ public final class OutageFinder {
             }
         }
         intervals.observe(brokers);
-        brokers.forEach(broker -> observe(broker, now).ifPresent(all::add));
+        brokers.forEach(broker -> observe(broker, waits, now).ifPresent(all::add));
         Predicate<String> isOutOfService = sources.removals().plannedWork().groupsOutOfService(false);
         all.replaceAll(own -> isOutOfService.test(own.broker().brokerName()) ? own.asOutOfService() : own);
-        lostBrokers.forEach(lost -> all.add(observationOf(lost)));
+        losses.confirmed().forEach(lost -> all.add(observationOf(lost, Optional.empty())));
+        losses.awaited().forEach(lost -> all.add(observationOf(lost, Optional.of(Evidence.AWAITED))));
+        losses.beforeStart().forEach(lost -> all.add(observationOf(lost, Optional.of(Evidence.BEFORE_START))));
         return all;
     }
 
-    private static Observation observationOf(LostBroker lost) {
+    private static Observation observationOf(LostBroker lost, Optional<Evidence> doubt) {
         return new Observation(
                 identityOf(lost),
                 kindOf(lost.reason()),
@@ -200,20 +210,8 @@ public final class OutageFinder {
                 lost.at(),
                 HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
                 "",
-                lost.outOfService());
-    }
-
-    /** Returns the outages of losses from before the start of this server, without the brokers that a peer hears. */
-    public List<Outage> outagesBeforeStart(List<LostBroker> losses) {
-        List<Peer> peers = sources.servers().peers().stream()
-                .filter(PeerView::responds)
-                .map(Peer::of)
-                .toList();
-        return losses.stream()
-                .map(OutageFinder::observationOf)
-                .filter(own -> peers.stream().noneMatch(peer -> hasEndedAt(peer, own)))
-                .map(own -> withPlannedWorkAt(peers, own).toOutage(Evidence.BEFORE_START, List.of(), null))
-                .toList();
+                lost.outOfService(),
+                doubt);
     }
 
     private boolean hasEndedAt(Peer peer, Observation loss) {
@@ -228,7 +226,8 @@ public final class OutageFinder {
 
     /** Describes a rejected or borrowed broker, whose outage has no known start. */
     private static Observation undated(BrokerIdentity broker, Kind kind, String detail, Instant now) {
-        return new Observation(broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, false);
+        return new Observation(
+                broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, false, Optional.empty());
     }
 
     /** Adds a shutdown or a drain that only peers have seen, because the broker did not reach this server. */
@@ -259,15 +258,18 @@ public final class OutageFinder {
         return new BrokerIdentity(lost.cluster(), lost.name(), lost.id(), lost.address());
     }
 
-    private Optional<Observation> observe(BrokerLiveInfo broker, Instant now) {
+    private Optional<Observation> observe(BrokerLiveInfo broker, boolean waits, Instant now) {
         long millis = sources.clock().millis();
         // A restored broker cannot have sent a heartbeat before the start.
         long lastSeen = Math.max(broker.lastSeen(), startMillis);
         long lateAfterMillis = intervals.lateAfterMillis(broker);
         BrokerIdentity identity = BrokerIdentity.of(broker.broker());
         Long silentSince = sources.silence().observations().silent().get(identity);
+        boolean unheard = broker.lease().isUnheard();
         Kind kind;
-        if (silentSince != null) {
+        if (unheard) {
+            kind = waits ? Kind.UNCONFIRMED : Kind.LATE;
+        } else if (silentSince != null) {
             boolean stopped = broker.broker().isMaster()
                     && sources.silence().stoppedGroups().contains(broker.brokerName());
             kind = stopped ? Kind.WRITE_STOPPED : Kind.SILENT;
@@ -280,8 +282,9 @@ public final class OutageFinder {
         }
         long observedAt = silentSince == null ? lastSeen : silentSince;
         Instant since = now.minusMillis(millis - Math.min(lastSeen, observedAt));
+        Optional<Evidence> doubt = unheard && waits ? Optional.of(Evidence.AWAITED) : Optional.empty();
         return Optional.of(new Observation(
-                identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, "", false));
+                identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, "", false, doubt));
     }
 
     /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
@@ -338,8 +341,20 @@ public final class OutageFinder {
                             && peer.offersOf(own.broker()).stream().anyMatch(BrokerOffer::isRegistered))
                     .map(peer -> peer.view().address())
                     .toList();
-            return own.toOutage(Evidence.UNDECIDED, registeredAt, lockout);
+            boolean awaited = own.doubt().isPresent() && peers.stream().noneMatch(peer -> vouchesFor(peer, own));
+            return own.toOutage(awaited ? Evidence.AWAITED : Evidence.UNDECIDED, registeredAt, lockout);
         }
+        Outage outage = weighOpinions(peers, own, lockout);
+        if (own.doubt().isEmpty()) {
+            return outage;
+        } else if (peers.stream().anyMatch(peer -> peer.view().responds() && hasEndedAt(peer, own))) {
+            // A broker that runs is no loss, although this server has no routes for it until it registers.
+            return own.withKind(Kind.UNCONFIRMED).toOutage(Evidence.AWAITED, List.of(), null);
+        }
+        return own.toOutage(own.doubt().get(), outage.witnesses(), null);
+    }
+
+    private Outage weighOpinions(List<Peer> peers, Observation own, @Nullable Lockout lockout) {
         Map<PeerOpinion, List<String>> peersByOpinion = peers.stream()
                 .filter(peer -> peer.view().responds())
                 .collect(Collectors.groupingBy(
@@ -355,7 +370,7 @@ public final class OutageFinder {
         if (observed.kind() == Kind.BORROWED || !hearing.isEmpty()) {
             return observed.toOutage(Evidence.HEARD, hearing, lockout);
         }
-        if (observed.kind() == Kind.SHUT_DOWN) {
+        if (observed.kind() == Kind.SHUT_DOWN || observed.kind() == Kind.STOPPED) {
             return observed.toOutage(Evidence.DOWN, List.of(), lockout);
         }
         if (peers.isEmpty()) {
@@ -367,6 +382,15 @@ public final class OutageFinder {
             return observed.toOutage(Evidence.DOWN, missing, lockout);
         }
         return observed.toOutage(Evidence.UNDECIDED, List.of(), lockout);
+    }
+
+    /** Returns whether a peer hears a restored broker. Apache's server also lists a broker that has been dead for minutes. */
+    private boolean vouchesFor(Peer peer, Observation restored) {
+        List<BrokerOffer> offers = peer.offersOf(restored.broker());
+        PeerOpinion opinion = opinionOf(peer.view().brokers(), offers, restored);
+        return peer.view().responds()
+                && offers.stream().anyMatch(BrokerOffer::isRegistered)
+                && (opinion == PeerOpinion.HEARS || opinion == PeerOpinion.UNDECIDED);
     }
 
     private PeerOpinion opinionOf(PeerBrokers peer, List<BrokerOffer> offers, Observation own) {

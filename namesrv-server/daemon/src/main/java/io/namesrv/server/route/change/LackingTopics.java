@@ -1,0 +1,437 @@
+package io.namesrv.server.route.change;
+
+import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Omission;
+import io.namesrv.core.data.RouteChange;
+import io.namesrv.core.data.RouteChange.Cause;
+import io.namesrv.core.data.RouteChange.Edit;
+import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
+import io.namesrv.core.data.RouteChange.MemberEdit;
+import io.namesrv.core.data.RouteChange.QueueEdit;
+import io.namesrv.core.data.RouteChange.QueuesAddition;
+import io.namesrv.core.data.TopicKind;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.route.change.StoredLosses.AbsentMaster;
+import io.namesrv.server.route.change.StoredTopics.Budget;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the queues that a master lacks, when the route tables no longer show them. Thread-safe and bounded.
+ *
+ * <p>The tables mark a topic that a master has omitted ({@link Omission}). That mark ends too early in three cases: the
+ * group leaves the tables, this server restarts, or the master creates the topic again with fewer queues. A group without
+ * a slave gets no marks at all, because its topics have left the tables with its master.
+ *
+ * <p>A master has a <i>new store</i> if it returns with an older data version. Only then do fewer queues count, because an
+ * operator can reduce the queues of a healthy master.
+ */
+public final class LackingTopics implements RouteChangePublisher.Listener {
+    /** Longer than the 24 seconds that a broker waits after each part of its table while another name server hangs. */
+    private static final Duration NEXT_PART_TIME = Duration.ofSeconds(35);
+
+    /** The tables mark all topics of a new store within this time. */
+    private static final Duration MARKING_TIME = Duration.ofMinutes(5);
+
+    /** Changes are published after the tables show them, so a group can seem to be gone before its loss is known. */
+    private static final Duration PUBLICATION_TIME = Duration.ofSeconds(5);
+
+    /**
+     * The circumstances in which the master of a group lacks topics.
+     *
+     * @param slaveAtRisk whether a slave has run ever since the master returned with a new store
+     * @param complete false if a limit has cut the topics
+     */
+    public record Lack(Instant since, boolean newStore, boolean slaveAtRisk, boolean complete) {}
+
+    /** The lock of the enclosing object guards all fields. */
+    private static final class Group {
+        final String name;
+        final String cluster;
+        final Instant since;
+        final Map<String, TopicQueueEntry> topics = new HashMap<>();
+
+        /** The topics that a further part of the master's table can still contain. */
+        final Map<String, TopicQueueEntry> pending = new HashMap<>();
+
+        long latestPartMillis;
+        long lastExpectedMillis;
+        boolean newStore;
+        boolean slaveAtRisk;
+        boolean complete = true;
+
+        Group(String name, String cluster, Instant since, long nowMillis) {
+            this.name = name;
+            this.cluster = cluster;
+            this.since = since;
+            this.latestPartMillis = nowMillis;
+            this.lastExpectedMillis = nowMillis;
+        }
+    }
+
+    private final RouteInfoManager routes;
+    private final RemovedTopics removed;
+    private final Clock clock;
+    private final MonotonicClock brokerClock;
+    private final long topicsMax;
+    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<String, AbsentMaster> absentMasters = new TreeMap<>();
+    private long topicCount;
+    private long version;
+
+    /** The versions of the tables and of this object at the last comparison of both. */
+    private List<Long> compared = List.of();
+
+    LackingTopics(
+            RouteInfoManager routes, RemovedTopics removed, Clock clock, MonotonicClock brokerClock, long topicsMax) {
+        this.routes = routes;
+        this.removed = removed;
+        this.clock = clock;
+        this.brokerClock = brokerClock;
+        this.topicsMax = topicsMax;
+    }
+
+    @Override
+    public synchronized void changed(RouteChange change, ChangeOrigin origin) {
+        Set<String> emptied = new HashSet<>();
+        for (Edit edit : change.edits()) {
+            if (edit instanceof MemberEdit member) {
+                followMaster(member).ifPresent(emptied::add);
+            }
+        }
+        for (Edit edit : change.edits()) {
+            if (edit instanceof QueueEdit queue && change.cause() != Cause.TOPIC_DELETED) {
+                queue.before()
+                        .filter(before -> !before.isRegistered() || emptied.contains(before.brokerName()))
+                        .ifPresent(before -> keepIfReduced(queue, before));
+            } else if (edit instanceof GroupQueuesRemoval removal) {
+                keepMarked(removal, new GroupClusters(change, routes));
+            } else if (edit instanceof QueuesAddition addition && addition.rowCount() > 1) {
+                Optional.ofNullable(groups.get(addition.queues().get(0).brokerName()))
+                        .ifPresent(group -> group.latestPartMillis = brokerClock.millis());
+            }
+        }
+    }
+
+    /** Returns the name of the group if a master has entered it with a new store. */
+    private Optional<String> followMaster(MemberEdit edit) {
+        Optional<BrokerLiveInfo> before =
+                edit.before().filter(live -> live.broker().isMaster());
+        Optional<BrokerLiveInfo> after =
+                edit.after().filter(live -> live.broker().isMaster());
+        if (!before.map(BrokerLiveInfo::connection).equals(after.map(BrokerLiveInfo::connection))) {
+            before.ifPresent(master -> absentMasters.put(
+                    master.brokerName(), new AbsentMaster(master.brokerName(), master.dataVersion(), clock.instant())));
+            version++;
+        }
+        return after.filter(this::masterEntered).map(BrokerLiveInfo::brokerName);
+    }
+
+    /** Compares a master with its predecessor, and returns whether it has a new store. */
+    synchronized boolean masterEntered(BrokerLiveInfo master) {
+        AbsentMaster previous = absentMasters.remove(master.brokerName());
+        if (previous == null
+                || master.dataVersion().counter() > previous.dataVersion().counter()
+                || master.dataVersion().equals(previous.dataVersion())) {
+            return false;
+        }
+        Group group = groupOf(master.brokerName(), master.clusterName());
+        group.slaveAtRisk |= !group.newStore
+                && routes.membersOfGroup(group.name).stream()
+                        .anyMatch(live -> !live.broker().isMaster());
+        group.newStore = true;
+        group.latestPartMillis = brokerClock.millis();
+        removed.forEachOfGroups(Set.of(group.name), (topic, row) -> {
+            // The same change can have removed the master and the topics, and two listeners read the clock for it.
+            if (row.at().isAfter(previous.at().minusSeconds(1))) {
+                add(group, group.pending, topic, new TopicQueueEntry(row.queues(), PermOverride.NONE));
+            }
+        });
+        return true;
+    }
+
+    private void keepIfReduced(QueueEdit edit, TopicQueueEntry before) {
+        Group group = groups.get(before.brokerName());
+        if (group != null && group.newStore && readQueues(edit.after()) < readQueues(edit.before())) {
+            // Without a master, a restored topic expires because a slave lacks it.
+            add(group, absentMasters.containsKey(group.name) ? group.pending : group.topics, edit.topic(), before);
+        }
+    }
+
+    private static int readQueues(Optional<TopicQueueEntry> entry) {
+        return entry.map(present -> present.declared().readQueueNums()).orElse(-1);
+    }
+
+    private void keepMarked(GroupQueuesRemoval removal, GroupClusters clusters) {
+        Set<List<TopicQueueEntry>> unmarked = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (int i = 0; i < removal.topics().size(); i++) {
+            List<TopicQueueEntry> queues = removal.queues().get(i);
+            if (unmarked.contains(queues)) {
+                continue;
+            } else if (queues.stream().allMatch(TopicQueueEntry::isRegistered)) {
+                unmarked.add(queues); // most topics share their list
+            }
+            for (TopicQueueEntry entry : queues) {
+                keepIfMarked(removal.topics().get(i), entry, clusters);
+            }
+        }
+    }
+
+    private void keepIfMarked(String topic, TopicQueueEntry entry, GroupClusters clusters) {
+        Group known = groups.get(entry.brokerName());
+        if (isConfirmed(entry, known != null && known.newStore)) {
+            Group group = groupOf(entry.brokerName(), clusters.of(entry.brokerName()));
+            add(group, group.topics, topic, entry);
+        } else if (known != null && known.newStore && !entry.isRegistered()) {
+            add(known, known.pending, topic, entry);
+        }
+    }
+
+    /** Unless the store is new, a restored topic that the master omits was probably deleted while this server was down. */
+    private static boolean isConfirmed(TopicQueueEntry entry, boolean newStore) {
+        return entry.omission().isConfirmed() && (newStore || !entry.restored());
+    }
+
+    private Group groupOf(String name, String cluster) {
+        version++;
+        return groups.computeIfAbsent(name, first -> new Group(name, cluster, clock.instant(), brokerClock.millis()));
+    }
+
+    private void add(Group group, Map<String, TopicQueueEntry> target, String topic, TopicQueueEntry entry) {
+        if (!isOfApplication(topic, group.name, group.cluster)) {
+            return;
+        }
+        TopicQueueEntry known = target.get(topic);
+        if (known == null && topicCount >= topicsMax) {
+            group.complete = false;
+        } else if (known == null
+                || known.declared().readQueueNums() < entry.declared().readQueueNums()) {
+            topicCount += target.put(topic, entry) == null ? RemovedTopics.weightOf(topic) : 0;
+            version++;
+        }
+    }
+
+    private static boolean isOfApplication(String topic, String group, String cluster) {
+        return TopicKind.of(topic, name -> name.equals(group) || name.equals(cluster)) == TopicKind.NORMAL;
+    }
+
+    private void remove(Map<String, TopicQueueEntry> source, String topic) {
+        if (source.remove(topic) != null) {
+            topicCount -= RemovedTopics.weightOf(topic);
+            version++;
+        }
+    }
+
+    @Override
+    public synchronized void deletionRequested(String topic, Predicate<String> clusters, String peer) {
+        for (Group group : groups.values()) {
+            if (clusters.test(group.cluster)) {
+                remove(group.topics, topic);
+                remove(group.pending, topic);
+            }
+        }
+    }
+
+    /** Forgets what a group lacks, and returns whether it lacked anything. */
+    synchronized boolean dismiss(String name) {
+        Group group = groups.remove(name);
+        if (group == null) {
+            return false;
+        }
+        boolean lackedTopics = !group.topics.isEmpty() || !group.pending.isEmpty();
+        List.of(group.topics, group.pending)
+                .forEach(source -> List.copyOf(source.keySet()).forEach(topic -> remove(source, topic)));
+        version++;
+        return lackedTopics;
+    }
+
+    /**
+     * Forgets the topics that are back, and the groups that are gone. Returns a number that increases with each change.
+     *
+     * @param isExpected selects the groups that can return although they have no member
+     */
+    synchronized long update(Predicate<String> isExpected) {
+        Instant published = clock.instant().minus(PUBLICATION_TIME);
+        if (absentMasters
+                .values()
+                .removeIf(master -> master.at().isBefore(published) && !isExpected.test(master.group()))) {
+            version++;
+        }
+        long tablesVersion = routes.publishedVersion();
+        long markChanges = routes.markChanges();
+        boolean hasChanged = !compared.equals(List.of(tablesVersion, markChanges, version));
+        for (Group group : List.copyOf(groups.values())) {
+            List<BrokerLiveInfo> members = routes.membersOfGroup(group.name);
+            if (!members.isEmpty() || isExpected.test(group.name)) {
+                group.lastExpectedMillis = brokerClock.millis();
+            }
+            if (group.slaveAtRisk
+                    && members.stream().allMatch(live -> live.broker().isMaster())) {
+                group.slaveAtRisk = false;
+                version++;
+            }
+            // An acting slave registers topics too, but that says nothing about the master.
+            boolean hasMaster = members.stream()
+                    .anyMatch(live -> live.broker().isMaster() && !live.lease().isUnheard());
+            if (hasMaster && hasChanged) {
+                compareWithTables(group);
+            }
+            if (hasMaster && hasPassed(group.latestPartMillis, NEXT_PART_TIME)) {
+                Map.copyOf(group.pending).forEach((topic, entry) -> {
+                    remove(group.pending, topic);
+                    add(group, group.topics, topic, entry);
+                });
+            }
+            if (hasPassed(group.lastExpectedMillis, PUBLICATION_TIME) || (hasMaster && isRepaired(group))) {
+                dismiss(group.name);
+            }
+        }
+        compared = List.of(tablesVersion, markChanges, version);
+        return version;
+    }
+
+    private void compareWithTables(Group group) {
+        for (Map<String, TopicQueueEntry> source : List.of(group.topics, group.pending)) {
+            source.keySet().stream()
+                    .filter(topic -> routes.queuesOf(topic, group.name)
+                            .filter(TopicQueueEntry::isRegistered)
+                            .filter(current -> !group.newStore
+                                    || current.declared().readQueueNums()
+                                            >= readQueues(Optional.ofNullable(source.get(topic))))
+                            .isPresent())
+                    .toList()
+                    .forEach(topic -> remove(source, topic));
+        }
+        if (group.newStore) {
+            routes.omittedTopicsOf(group.name).forEach((topic, entry) -> {
+                if (entry.restored() && isConfirmed(entry, true)) {
+                    add(group, group.topics, topic, entry);
+                }
+            });
+        }
+    }
+
+    private boolean isRepaired(Group group) {
+        return group.topics.isEmpty()
+                && group.pending.isEmpty()
+                && (!group.newStore
+                        || (hasPassed(group.latestPartMillis, MARKING_TIME)
+                                && routes.omittedTopicsOf(group.name).isEmpty()));
+    }
+
+    private boolean hasPassed(long startMillis, Duration time) {
+        return brokerClock.millis() - startMillis >= time.toMillis();
+    }
+
+    /** Returns the groups that lack topics or have a new store. The marks of the tables can show further groups. */
+    public synchronized Map<String, Lack> byGroup() {
+        Map<String, Lack> lacks = new TreeMap<>();
+        groups.forEach((name, group) ->
+                lacks.put(name, new Lack(group.since, group.newStore, group.slaveAtRisk, group.complete)));
+        return lacks;
+    }
+
+    /** Returns the earlier queues of the topics that masters have omitted, or have registered with fewer read queues. */
+    public synchronized Map<String, List<TopicQueueEntry>> queuesByTopic() {
+        Map<String, List<TopicQueueEntry>> queues = new HashMap<>();
+        for (Group group : groups.values()) {
+            group.topics.forEach((topic, entry) ->
+                    queues.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(entry));
+        }
+        return queues;
+    }
+
+    /** Like {@link #queuesByTopic}, for one topic. */
+    public synchronized List<TopicQueueEntry> queuesOf(String topic) {
+        return groups.values().stream()
+                .flatMap(group -> Stream.ofNullable(group.topics.get(topic)))
+                .toList();
+    }
+
+    // ---- persistence
+
+    synchronized List<AbsentMaster> storedMasters() {
+        return List.copyOf(absentMasters.values());
+    }
+
+    /** Includes the marks of the tables, which the route snapshot omits. */
+    List<StoredLosses.Lack> storedLacks(Budget budget) {
+        Map<String, String> clusters = new TreeMap<>();
+        routes.brokers().forEach(live -> clusters.put(live.brokerName(), live.clusterName()));
+        synchronized (this) {
+            groups.forEach((name, group) -> clusters.put(name, group.cluster));
+        }
+        List<StoredLosses.Lack> lacks = new ArrayList<>();
+        clusters.forEach((name, cluster) -> store(name, cluster, budget).ifPresent(lacks::add));
+        return lacks;
+    }
+
+    private Optional<StoredLosses.Lack> store(String name, String cluster, Budget budget) {
+        Group copy = copyOf(name, cluster);
+        routes.omittedTopicsOf(name).forEach((topic, entry) -> {
+            if (isConfirmed(entry, copy.newStore) && isOfApplication(topic, name, cluster)) {
+                copy.topics.putIfAbsent(topic, entry);
+            }
+        });
+        if (copy.topics.isEmpty() && !copy.newStore) {
+            return Optional.empty();
+        }
+        return Optional.of(new StoredLosses.Lack(
+                cluster,
+                name,
+                copy.since,
+                copy.newStore,
+                copy.slaveAtRisk,
+                store(copy.topics, budget, copy.complete),
+                store(copy.pending, budget, true)));
+    }
+
+    /** The start of a lack that only the tables show is unknown, which {@link Instant#EPOCH} stands for. */
+    private synchronized Group copyOf(String name, String cluster) {
+        Group group = groups.getOrDefault(name, new Group(name, cluster, Instant.EPOCH, 0));
+        Group copy = new Group(name, cluster, group.since, 0);
+        copy.topics.putAll(group.topics);
+        copy.pending.putAll(group.pending);
+        copy.newStore = group.newStore;
+        copy.slaveAtRisk = group.slaveAtRisk;
+        copy.complete = group.complete;
+        return copy;
+    }
+
+    private static StoredTopics store(Map<String, TopicQueueEntry> topics, Budget budget, boolean complete) {
+        var builder = new StoredTopics.Builder(budget, group -> true, complete);
+        Map<TopicQueueEntry, List<TopicQueueEntry>> lists = new HashMap<>();
+        topics.forEach((topic, entry) -> builder.add(topic, lists.computeIfAbsent(entry, List::of)));
+        return builder.build();
+    }
+
+    synchronized void restore(StoredLosses stored) {
+        stored.absentMasters().forEach(master -> absentMasters.put(master.group(), master));
+        for (StoredLosses.Lack lack : stored.lacks()) {
+            Instant since = lack.since().equals(Instant.EPOCH) ? clock.instant() : lack.since();
+            Group group = new Group(lack.group(), lack.cluster(), since, brokerClock.millis());
+            group.newStore = lack.newStore();
+            group.slaveAtRisk = lack.slaveAtRisk();
+            group.complete = lack.topics().complete() && lack.pending().complete();
+            groups.put(group.name, group);
+            lack.topics().forEach((topic, queues) -> add(group, group.topics, topic, queues.get(0)));
+            lack.pending().forEach((topic, queues) -> add(group, group.pending, topic, queues.get(0)));
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.namesrv.server.observe.doctor;
+
+import static io.namesrv.server.support.ProblemsFixture.broker;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.core.data.DataVersion;
+import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker;
+import io.namesrv.server.support.TestBroker.Topic;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the topics and queues that a master lacks stay reported until they are back. */
+class LostStoreDaemonTest {
+    private static final List<String> TOPICS =
+            IntStream.range(0, 300).mapToObj(i -> "orders-" + i).toList();
+
+    private final TestBroker master = withQueues(8, TOPICS).counter(400);
+    private final TestBroker slave = master.id(1).addr("10.2.0.2:10911");
+
+    @RegisterExtension
+    final RestartableServer server = new RestartableServer();
+
+    private static TestBroker withQueues(int queues, List<String> topics) {
+        Stream<Topic> builtIn = Stream.of("c1", "b1", "SELF_TEST_TOPIC").map(Topic::new);
+        return broker(1)
+                .with("enableActingMaster", true)
+                .topics(Stream.concat(builtIn, topics.stream().map(topic -> new Topic(topic).queues(queues)))
+                        .toArray(Topic[]::new));
+    }
+
+    private static TestBroker newStore(long counter, int queues, List<String> topics) {
+        return withQueues(queues, topics).dataVersion(new DataVersion(0, 1_800_000_000_000L + counter, counter));
+    }
+
+    private void registerForPeriods(int periods, TestBroker... brokers) throws IOException {
+        for (int i = 0; i < periods; i++) {
+            server.register(brokers);
+            server.advance(30_000);
+        }
+    }
+
+    private void returnEmptyToSlave() throws IOException {
+        server.register(master, slave);
+        server.disconnect(master);
+        registerForPeriods(2, newStore(1, 8, List.of()), slave);
+    }
+
+    private List<String> commands() throws Exception {
+        return server.commands("topic_unavailable", "master_lacks_topics");
+    }
+
+    private static List<String> commandsFor(List<String> topics) {
+        return topics.stream()
+                .map(topic -> "mqadmin updateTopic -t " + topic + " -r 8 -w 8 -p 6 -b 10.1.0.2:10911")
+                .toList();
+    }
+
+    @Test
+    void lacking_topics_and_their_commands_survive_restarts() throws Exception {
+        returnEmptyToSlave();
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+        TestBroker emptySlave = newStore(1, 8, List.of()).id(1).addr(slave.addr());
+
+        for (int start = 0; start < 2; start++) {
+            server.crash();
+            server.start();
+
+            assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+            assertThat(server.report()).containsEntry("unavailableTopics", 300);
+            assertThat(server.problems()).singleElement().asString().matches("warning .* not yet confirmed.*");
+            assertThat(server.alertingSeries()).isEmpty();
+
+            registerForPeriods(6, newStore(1, 8, List.of()), emptySlave);
+
+            assertThat(server.daemon.routes().topic("orders-0")).isEmpty();
+            assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+            assertThat(server.report()).containsEntry("unavailableTopics", 300);
+            assertThat(server.problems()).singleElement().asString().startsWith("error topic_unavailable");
+        }
+        server.register(newStore(301, 8, TOPICS));
+        assertThat(server.problems()).isEmpty();
+    }
+
+    @Test
+    void topic_that_was_created_again_with_fewer_queues_is_reported_until_it_has_them() throws Exception {
+        returnEmptyToSlave();
+
+        server.register(newStore(301, 4, TOPICS));
+
+        assertThat(server.problems())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "warning master_lacks_topics: The master of b1 has fewer read queues than before it lost its store: orders-0");
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+        assertThat(server.explain("orders-7")).anyMatch(sentence -> sentence.contains("fewer read queues"));
+
+        server.register(newStore(601, 8, TOPICS));
+        assertThat(server.problems()).isEmpty();
+        server.register(newStore(901, 4, TOPICS));
+        assertThat(server.problems()).isEmpty();
+    }
+
+    @Test
+    void operator_can_reduce_the_queues_of_a_healthy_master_also_while_the_server_is_down() throws Exception {
+        server.register(master);
+        server.register(withQueues(6, TOPICS).counter(700));
+        assertThat(server.problems()).isEmpty();
+
+        server.restart();
+        registerForPeriods(3, withQueues(2, TOPICS).counter(1000));
+
+        assertThat(server.problems()).isEmpty();
+    }
+
+    @Test
+    void finding_lasts_while_both_brokers_are_stopped() throws Exception {
+        returnEmptyToSlave();
+        TestBroker recreated = newStore(2, 4, List.of("orders-0"));
+        server.register(recreated);
+
+        server.unregister(slave);
+        server.unregister(recreated);
+        server.advance(600_000);
+        server.restart();
+        assertThat(server.problems()).anyMatch(problem -> problem.contains("master_lacks_topics"));
+
+        server.register(recreated);
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+    }
+
+    @Test
+    void first_step_is_to_stop_the_slave() throws Exception {
+        returnEmptyToSlave();
+
+        assertThat(server.report().getList("items", JSONObject.class))
+                .singleElement()
+                .extracting(problem ->
+                        problem.getJSONArray("firstSteps").getJSONObject(0).getString("text"))
+                .asString()
+                .startsWith("Stop the slave of b1 now");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void master_without_a_slave_is_compared_with_the_topics_that_it_had(boolean restart) throws Exception {
+        server.register(master);
+        server.disconnect(master);
+        if (restart) {
+            server.restart();
+        }
+
+        registerForPeriods(2, newStore(1, 8, List.of()));
+
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+    }
+
+    @Test
+    void store_that_was_lost_while_the_server_was_down_is_reported() throws Exception {
+        server.register(master);
+        server.restart();
+
+        registerForPeriods(2, newStore(1, 8, List.of()));
+
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+    }
+
+    @Test
+    void parts_of_a_master_with_an_older_data_version_are_no_lack() throws Exception {
+        server.register(master);
+        server.disconnect(master);
+
+        for (int part = 0; part < 3; part++) {
+            server.register(newStore(1 + part, 8, TOPICS.subList(100 * part, 100 * part + 100)));
+            server.advance(24_000);
+            assertThat(server.problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void deletion_in_the_cluster_of_the_master_ends_the_report_of_a_topic() throws Exception {
+        returnEmptyToSlave();
+        server.register(newStore(301, 4, TOPICS));
+        Request deletion = Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV);
+
+        server.daemon.request(deletion.with("topic", "orders-0").with("clusterName", "c1"));
+        server.daemon.request(deletion.with("topic", "orders-1").with("clusterName", "other"));
+
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS.subList(1, 300)));
+    }
+
+    @Test
+    void dismissal_accepts_a_new_store() throws Exception {
+        server.register(master);
+        server.disconnect(master);
+        registerForPeriods(2, newStore(1, 8, List.of()));
+
+        assertThat(server.daemon.internals().removals().dismiss("b1", "operator"))
+                .isEqualTo(1);
+
+        assertThat(server.problems()).isEmpty();
+        server.restart();
+        assertThat(server.problems()).isEmpty();
+    }
+
+    @Test
+    void lack_ends_with_its_group() throws Exception {
+        returnEmptyToSlave();
+        server.unregister(slave);
+        server.unregister(master);
+        assertThat(server.daemon.internals().removals().lacking().byGroup()).containsKey("b1");
+
+        server.advance(24 * 3600_000L);
+
+        assertThat(server.problems()).isEmpty();
+        assertThat(server.daemon.internals().removals().lacking().byGroup()).isEmpty();
+    }
+}
