@@ -19,6 +19,7 @@ public enum SubCommand {
     CLIENTS(Task.LOOKUP, "list the open connections of brokers, clients and tools"),
     CONFIG(Task.LOOKUP, "list the current settings and where their values come from"),
 
+    WAIT(Task.MAINTENANCE, "wait until the name server has its brokers, or given topics"),
     IMPACT(Task.MAINTENANCE, "show what clients lose if brokers stop"),
     DRAIN(Task.MAINTENANCE, "remove or restore a broker's write permission at all servers"),
     COMPARE(Task.MAINTENANCE, "show differences between name servers, including Apache's"),

@@ -24,6 +24,7 @@ import io.namesrv.server.cli.command.SnapshotCommand;
 import io.namesrv.server.cli.command.StatusCommand;
 import io.namesrv.server.cli.command.SyncCommand;
 import io.namesrv.server.cli.command.TopicsCommand;
+import io.namesrv.server.cli.command.WaitCommand;
 import io.namesrv.server.cli.output.Terminal;
 import io.namesrv.server.config.SpellingSuggestion;
 import io.namesrv.server.protocol.NameEscapes;
@@ -61,6 +62,7 @@ public final class NamesrvCli {
     private static final Map<String, String> ARGUMENT_HINTS = Map.of(
             "status", " (for another server, use --admin)",
             "doctor", " (for one topic, use mqnamesrv explain)",
+            "wait", " (use --broker, --topic or --timeout)",
             "check-config", " (for a file, use -c)",
             "sync", " (for one peer, use --from)");
 
@@ -118,6 +120,7 @@ public final class NamesrvCli {
             case EVENTS -> new EventsCommand();
             case CONFIG -> new ConfigCommand();
             case HEALTH -> new HealthCommand();
+            case WAIT -> new WaitCommand();
             case IMPACT -> new ImpactCommand();
             case DOCTOR -> new DoctorCommand();
             case CHECK_CONFIG -> new CheckConfigCommand();

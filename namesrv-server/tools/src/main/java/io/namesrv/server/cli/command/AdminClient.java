@@ -51,6 +51,10 @@ final class AdminClient {
         boolean isSuccessful() {
             return status / 100 == 2;
         }
+
+        boolean isDenial() {
+            return status == HttpURLConnection.HTTP_UNAUTHORIZED || status == HttpURLConnection.HTTP_FORBIDDEN;
+        }
     }
 
     /** The result of reading a list: the last page as parsed JSON, and the number of items read and in the list. */

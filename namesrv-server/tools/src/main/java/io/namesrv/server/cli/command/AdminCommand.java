@@ -1,31 +1,13 @@
 package io.namesrv.server.cli.command;
 
-import io.namesrv.remoting.UserText;
-import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.json.RecordJson;
-import io.netty.util.NetUtil;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** A command that queries an admin server and prints the result, once or repeatedly ({@code --watch}). */
-abstract class AdminCommand extends ConfiguredCommand {
-    @Option(
-            names = "--admin",
-            paramLabel = "HOST:PORT",
-            description = "admin server to query (default port: " + DEFAULT_ADMIN_PORT
-                    + "; default: the one of the name server on this machine)")
-    private Optional<String> admin = Optional.empty();
-
-    @Option(
-            names = "--token",
-            paramLabel = "TOKEN",
-            converter = VerbatimArgument.class,
-            description = "adminToken of the name server; the environment variable NAMESRV_ADMIN_TOKEN is safer")
-    private Optional<String> token = Optional.empty();
-
+abstract class AdminCommand extends AdminClientCommand {
     @Option(names = "--json", description = "print the JSON responses unchanged")
     private boolean json;
 
@@ -87,32 +69,8 @@ abstract class AdminCommand extends ConfiguredCommand {
         if (watch.isPresent() && (watch.get() < 1 || watch.get() > 86_400)) {
             throw new CliException("--watch: " + watch.get() + " (expected: 1..86400)");
         }
-        List<AdminClient> clients = admin.isPresent()
-                ? List.of(new AdminClient(readAddress(admin.get()), tokenOrVariable(token)))
-                : localClients(tokenOrVariable(token), isProbe());
-        terminal().setServerOptions(serverOptions());
+        List<AdminClient> clients = clients(isProbe());
         return watch.isEmpty() ? showOnce(clients) : repeat(clients, Duration.ofSeconds(watch.get()));
-    }
-
-    /** Returns the arguments that have selected the server. Omits the token, because it is a secret. */
-    private List<String> serverOptions() throws CliException {
-        if (admin.isPresent()) {
-            return List.of("--admin", readAddress(admin.get()));
-        }
-        return configFile == null ? List.of() : List.of("-c", configFile.toString());
-    }
-
-    /** Reads {@code HOST} or {@code HOST:PORT}, and returns it in the form that a URL needs. */
-    private static String readAddress(String text) throws CliException {
-        String authority = UserText.ascii(text);
-        try {
-            InetSocketAddress address = HostPort.parse(
-                            HostPort.read(HostPort.withDefaultPort(authority, DEFAULT_ADMIN_PORT)))
-                    .orElseThrow();
-            return NetUtil.toSocketAddressString(address.getHostString(), address.getPort());
-        } catch (IllegalArgumentException e) {
-            throw new CliException("--admin: " + e.getMessage());
-        }
     }
 
     /**

@@ -19,8 +19,7 @@ public final class HealthCommand extends AdminCommand {
     @Override
     int show(AdminClient client) throws CliException {
         Response response = client.get(ready ? "/readyz" : "/livez");
-        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
-                || response.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+        if (response.isDenial()) {
             throw new CliException(
                     ExitCode.DENIED, "not allowed to query the health: " + client.errorMessage(response));
         }
@@ -37,7 +36,7 @@ public final class HealthCommand extends AdminCommand {
     }
 
     /** Returns false for a response of another program, and for the error with which a busy server rejects a request. */
-    private static boolean isProbeResult(Response response) {
+    static boolean isProbeResult(Response response) {
         if (response.isSuccessful()) {
             return response.body().strip().equals("ok");
         }

@@ -78,6 +78,11 @@ public final class Terminal {
                 environment);
     }
 
+    /** Returns whether standard output is a terminal. */
+    public boolean isTerminal() {
+        return terminal;
+    }
+
     /** Returns whether an operator can answer questions. */
     public boolean isInteractive() {
         return interactive;
