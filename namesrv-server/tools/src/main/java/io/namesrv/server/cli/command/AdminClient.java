@@ -168,7 +168,12 @@ final class AdminClient {
 
     /** Like {@link #getOrThrow}, for a POST request without a body. */
     String postOrThrow(String path, Duration readTimeout) throws CliException {
-        return bodyOf(receive(open("POST", path, readTimeout, Map.of("Content-Type", "application/json"))));
+        return bodyOf(post(path, readTimeout));
+    }
+
+    /** Like {@link #get(String)}, for a POST request without a body. */
+    Response post(String path, Duration readTimeout) throws CliException {
+        return receive(open("POST", path, readTimeout, Map.of("Content-Type", "application/json")));
     }
 
     private String bodyOf(Response response) throws CliException {

@@ -3,8 +3,13 @@ package io.namesrv.server.cli.command;
 import io.namesrv.core.Plurals;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.admin.api.ActionEndpoints.Dismissal;
+import io.namesrv.server.cli.command.AdminClient.Response;
 import io.namesrv.server.cli.output.AnsiStyle;
+import io.namesrv.server.json.RecordJson;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
 
 /** The command {@code dismiss}: ends the report of a lost broker that is not expected to return. */
@@ -15,21 +20,46 @@ public final class DismissCommand extends AdminCommand {
             description = "a broker group, one member (broker-a/1) or an address")
     private List<String> brokers = List.of();
 
+    /** Sends one request for each argument, because a name can contain the comma that separates the names of a list. */
     @Override
     int show(AdminClient client) throws CliException {
-        String broker = String.join(",", brokers);
-        if (UserText.strip(broker).isEmpty()) {
+        List<String> names = brokers.stream()
+                .filter(name -> !UserText.split(name).isEmpty())
+                .distinct()
+                .toList();
+        if (names.isEmpty()) {
             throw new CliException("the name of the broker is empty");
         }
-        String path = "/api/v1/actions/brokers/" + AdminClient.urlEncode(broker) + "/dismiss";
-        Dismissal dismissal = read(client, client.postOrThrow(path, AdminClient.READ_TIMEOUT), Dismissal.class);
-        if (!json()) {
-            terminal()
-                    .listLine(
-                            dismissal.broker() + ": " + Plurals.count(dismissal.dismissed(), "lost broker")
-                                    + " dismissed",
-                            AnsiStyle.PLAIN);
+        List<Dismissal> dismissals = new ArrayList<>();
+        for (String name : names) {
+            String path = "/api/v1/actions/brokers/" + AdminClient.urlEncode(name) + "/dismiss";
+            Response response = client.post(path, AdminClient.READ_TIMEOUT);
+            if (response.isSuccessful()) {
+                dismissals.add(RecordJson.read(client.parse(response.body()), Dismissal.class));
+            } else if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+                terminal().error(client.errorMessage(response));
+            } else {
+                throw new CliException(client.errorMessage(response));
+            }
         }
+        if (dismissals.size() < names.size()) {
+            if (!dismissals.isEmpty()) {
+                terminal().error("the others are dismissed");
+            }
+            return ExitCode.FAILURE;
+        }
+        print(new Dismissal(
+                dismissals.stream().map(Dismissal::broker).collect(Collectors.joining(",")),
+                dismissals.stream().mapToInt(Dismissal::dismissed).sum()));
         return ExitCode.SUCCESS;
+    }
+
+    private void print(Dismissal dismissal) {
+        if (json()) {
+            terminal().json(RecordJson.toText(dismissal));
+        } else {
+            String count = Plurals.count(dismissal.dismissed(), "lost broker");
+            terminal().listLine(dismissal.broker() + ": " + count + " dismissed", AnsiStyle.PLAIN);
+        }
     }
 }

@@ -61,6 +61,27 @@ class PastedArgumentsDaemonTest {
     }
 
     @Test
+    void dismiss_takes_each_argument_as_one_name_even_if_it_has_a_comma() throws Exception {
+        String[] names = {"a", "b", "a,b", "c,d", "e", "f"};
+        for (int number = 0; number < names.length; number++) {
+            TestBroker broker = TestBroker.numbered(number).name(names[number]);
+            daemon.register(broker);
+            daemon.request(broker.unregister());
+        }
+        await().until(() -> daemon.internals().lostBrokers().list().size() == names.length);
+
+        assertThat(run("dismiss a b").out()).isEqualTo("a,b: 2 lost brokers dismissed\n");
+        assertThat(run("dismiss c,d e --json").out()).isEqualTo("{\"broker\":\"c,d,e\",\"dismissed\":2}\n");
+        CliInvocation.Result partial = run("dismiss x a,b");
+
+        assertThat(partial.exitCode()).isEqualTo(1);
+        assertThat(partial.err()).startsWith("no lost broker matches x ").endsWith("\nthe others are dismissed\n");
+        assertThat(daemon.internals().lostBrokers().list())
+                .map(lost -> lost.name())
+                .containsExactly("f");
+    }
+
+    @Test
     void option_with_a_typographic_dash_is_named_without_its_value() {
         assertThat(run("impact \u2014zone east").err()).contains("zone starts with a typographic dash");
         assertThat(run("topics \u2013token=secret").err())
