@@ -264,7 +264,7 @@ public final class ClusterUsage {
             throw new IOException(response.remark().orElse("rejected with code " + response.code()));
         }
         if (!response.fields().has(UsageProcessor.FIELD)) {
-            throw new IOException("does not record queries (Apache's server or an earlier release)");
+            throw new IOException("does not support this query (Apache's server or an earlier release)");
         }
         return response;
     }

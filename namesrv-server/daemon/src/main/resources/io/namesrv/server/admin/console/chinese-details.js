@@ -231,7 +231,7 @@ export const CHINESE_DETAILS = {
   'permission denied': '没有权限',
   'no such file or directory': '文件或目录不存在',
   '{} already exists': '{0} 已存在',
-  "does not record queries (Apache's server or an earlier release)": '不记录查询（Apache NameServer 或旧版本）',
+  "does not support this query (Apache's server or an earlier release)": '不支持此查询（Apache NameServer 或旧版本）',
   'has not recorded all queries': '未记录全部查询',
   'the name server is starting or stopping': '本节点正在启动或停止',
   'the name server is stopping': '本节点正在停止',

@@ -8,6 +8,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.peer.directory.PeerTimeouts;
+import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.Http;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -233,6 +235,25 @@ class ClusterUsageTest {
     }
 
     @Test
+    void peer_that_lists_only_the_clients_of_a_topic_is_not_said_to_lack_records() throws Exception {
+        try (FakeNamesrv earlier = FakeNamesrv.unresponsive()) {
+            earlier.respondWith(request -> CompletableFuture.completedFuture(
+                    PeerQuery.TOPICS_OF_CLIENT
+                                    .value()
+                                    .equals(request.extFields().get(PeerQuery.USAGE_FIELD))
+                            ? FakeNamesrv.body("listenPort=9876")
+                            : peer.respondTo(request)));
+            start(earlier.address());
+            query(daemon, "orders");
+
+            assertThat(run("clients --topic orders").err()).contains(earlier.address() + " is covered");
+            assertThat(run("clients --topics-of 127.0.0.1").err())
+                    .contains(earlier.address()
+                            + " is not covered: does not support this query (Apache's server or an earlier release)");
+        }
+    }
+
+    @Test
     void peers_that_deny_access_or_do_not_record_are_not_covered() throws Exception {
         restartPeerWithAccounts();
         try (FakeNamesrv apache = FakeNamesrv.responding(FakeNamesrv.body("listenPort=9876"))) {
@@ -245,7 +266,7 @@ class ClusterUsageTest {
             assertThat(result.err())
                     .contains(
                             peer.address() + " is not covered: access denied",
-                            apache.address() + " is not covered: does not record queries");
+                            apache.address() + " is not covered: does not support this query");
 
             writeAccount();
             await().untilAsserted(() ->
