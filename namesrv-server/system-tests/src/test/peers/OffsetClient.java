@@ -11,7 +11,8 @@ import org.apache.rocketmq.common.message.MessageQueue;
 /**
  * Prints the queue and the offset of each message that it sends or receives: {@code OffsetClient NAMESRV GROUP TOPIC...}.
  * The group {@code producer} sends, {@code broadcasting} is a broadcasting consumer, and any other group is a clustering
- * consumer. Consumers poll, rebalance and store their offsets at the default intervals.
+ * consumer. Consumers poll, rebalance and store their offsets at the default intervals. The producer stops at the
+ * first failed send, unless the system property {@code outlastFailures} is true.
  */
 public final class OffsetClient {
     private static final int TIMEOUT_MILLIS = 30_000;
@@ -35,8 +36,14 @@ public final class OffsetClient {
         producer.start();
         while (true) {
             for (String topic : topics) {
-                SendResult result = producer.send(new Message(topic, new byte[1]));
-                print(result.getMessageQueue(), result.getQueueOffset());
+                try {
+                    SendResult result = producer.send(new Message(topic, new byte[1]));
+                    print(result.getMessageQueue(), result.getQueueOffset());
+                } catch (Exception e) {
+                    if (!Boolean.getBoolean("outlastFailures")) {
+                        throw e;
+                    }
+                }
             }
             Thread.sleep(200);
         }

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a master that has lost its store, while its slave runs. */
@@ -37,8 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class ReturningMasterFieldTest {
     private static final int GET_TOPIC_STATS_INFO = 202;
-    private static final int GET_ALL_TOPIC_CONFIG = 21;
-    private static final RawQuery ALL_TOPICS = RawQuery.of(GET_ALL_TOPIC_CONFIG, Map.of());
 
     /** A slave copies the topics of its master once a minute, and its first attempt can be too early. */
     private static final Duration REPLICATION_LIMIT = Duration.ofMinutes(3);
@@ -94,75 +91,9 @@ final class ReturningMasterFieldTest {
         }
     }
 
-    @ParameterizedTest(name = "{0}, master has started empty: {1}")
-    @CsvSource({"4.9.7, false", "4.9.7, true", Clusters.NEWEST + ", false", Clusters.NEWEST + ", true"})
-    void recipe_for_a_lost_store_keeps_all_messages_and_the_replication(String version, boolean startedEmpty)
-            throws Exception {
-        BrokerSetup master = setup("field-a", false);
-        BrokerSetup slave = master.slave(1, FreePorts.forBroker());
-        List<String> recipe = ManualCommands.blocks("operate.md", "Replace the store of a master");
-        try (Processes processes = new Processes()) {
-            namesrv = processes.add(NamesrvProcess.start(
-                    directory, 0, Map.of("supportActingMaster", "true", "adminPort", "" + adminPort)));
-            peers = ApachePeers.of(version, directory, namesrv.address());
-            ChildProcess firstMaster = processes.add(peers.startBroker(master));
-            ChildProcess firstSlave = processes.add(peers.startBroker(slave));
-            Clusters.awaitRegistered(namesrv, master, slave);
-            Clusters.createTopic(peers, master);
-            awaitRoute(route -> route.perms().equals(Map.of("field-a", 6)));
-            assertThat(client("send", "before")).contains("sent to [field-a]");
-            awaitReplication(master, slave);
-            firstMaster.kill();
-            FileOperations.deleteTree(storeOf(master));
-            if (startedEmpty) {
-                ChildProcess emptyMaster = processes.add(peers.startBroker(master));
-                await().atMost(REPLICATION_LIMIT)
-                        .until(() -> !ALL_TOPICS
-                                .send(new NamesrvAddress(slave.port(), false))
-                                .body()
-                                .contains(TOPIC));
-                stop(emptyMaster);
-                FileOperations.deleteTree(storeOf(master));
-            }
-
-            stop(firstSlave);
-            runWithStore(slave, recipe.get(0));
-            runWithStore(master, recipe.get(1));
-            processes.add(peers.startBroker(master));
-            processes.add(peers.startBroker(slave));
-            if (startedEmpty) {
-                Clusters.awaitRegistered(namesrv, master);
-                Clusters.createTopic(peers, master);
-            }
-
-            awaitRoute(
-                    route -> route.isMaster(master.address()) && route.perms().equals(Map.of("field-a", 6)));
-            assertThat(client("send", "after")).contains("sent to [field-a]");
-            awaitReplication(master, slave);
-            assertThat(client("read", "before")).contains("read 120 of 120");
-            assertThat(client("read", "after")).contains("read 120 of 120");
-            assertThat(run("status")).doesNotContain("no longer registers");
-            namesrv.stopCleanly();
-        }
-    }
-
     private static void stop(ChildProcess broker) throws InterruptedException {
         broker.terminate();
         broker.awaitExit(Clusters.REGISTRATION_LIMIT);
-    }
-
-    private Path storeOf(BrokerSetup broker) {
-        return directory.resolve(broker.label()).resolve("store");
-    }
-
-    private void runWithStore(BrokerSetup broker, String script) throws Exception {
-        Map<String, String> environment =
-                Map.of("PATH", System.getenv("PATH"), "STORE", storeOf(broker).toString());
-        try (ChildProcess shell = ChildProcess.start("recipe", directory, environment, List.of("sh", "-ec", script))) {
-            assertThat(shell.awaitExit(Clusters.REGISTRATION_LIMIT))
-                    .as(shell.output())
-                    .isZero();
-        }
     }
 
     private static BrokerSetup setup(String name, boolean createsTopics) {

@@ -138,6 +138,10 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
     /** Returns the CPU time that the process has used so far. */
     public Duration cpuTime() {
         return process.info().totalCpuDuration().orElseThrow();
