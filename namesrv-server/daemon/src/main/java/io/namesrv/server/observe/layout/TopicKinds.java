@@ -13,6 +13,9 @@ import java.util.stream.Collectors;
  * On any other group, a topic with such a name belongs to an application. Immutable.
  */
 public final class TopicKinds {
+    /** The system topic through which proxies share their consumers. A proxy creates it, and brokers do not. */
+    public static final String PROXY_TOPIC = "DefaultHeartBeatSyncerTopic";
+
     private final Map<String, BrokerData> groups;
     private final Set<String> clusters;
 

@@ -140,7 +140,6 @@ public final class TopicUsage implements ConnectionListener {
         return topic.contains("%RETRY%")
                 || topic.contains("%DLQ%")
                 || topic.contains("%LMQ%")
-                || topic.endsWith(TopicKind.REPLY_SUFFIX)
                 || TopicKind.of(topic.substring(topic.lastIndexOf('%') + 1)) == TopicKind.SYSTEM;
     }
 
@@ -278,7 +277,7 @@ public final class TopicUsage implements ConnectionListener {
                 : new HashSet<>(routes.systemTopicList().names());
         return totals.values().stream()
                 .sorted(Comparator.comparingLong(Misses::first).thenComparing(Misses::topic))
-                .filter(misses -> !reserved.contains(misses.topic()) && !exists(misses.topic()))
+                .filter(misses -> !isNamedAfter(reserved, misses.topic()) && !exists(misses.topic()))
                 .map(misses -> new MissingTopic(
                         misses.topic(),
                         ago(millis - misses.first()),
@@ -295,6 +294,14 @@ public final class TopicUsage implements ConnectionListener {
     public boolean hasDroppedMisses() {
         return connections.stream()
                 .anyMatch(usage -> usage.user() != null && !usage.isClosed() && usage.hasDroppedMisses());
+    }
+
+    /** Returns whether a topic has one of these names, or takes the replies of such a cluster, in any namespace. */
+    private static boolean isNamedAfter(Set<String> clustersAndGroups, String topic) {
+        return clustersAndGroups.contains(topic)
+                || (topic.endsWith(TopicKind.REPLY_SUFFIX)
+                        && clustersAndGroups.contains(topic.substring(
+                                topic.lastIndexOf('%') + 1, topic.length() - TopicKind.REPLY_SUFFIX.length())));
     }
 
     /** Returns the clients that have queried a topic and are connected, or were in the last ten minutes. */

@@ -303,22 +303,28 @@ export const CHINESE_DIAGNOSES = {
   '{} states the cluster {}, but its group is in {}.': '{0} 声明的集群是 {1}，但其所在的组属于 {2}。',
   'Brokers register the names {}, which differ only by blanks.': 'Broker 注册的名称 {0} 只有空格不同。',
   '{} is read-only (brokerPermission).': '{0} 为只读（brokerPermission）。',
-  '{} does not exist yet: no consumer of this group has connected to a broker. This is harmless.':
-    '{0} 尚不存在：该消费组还没有消费者连接过 Broker。这没有影响。',
-  '{} does not exist yet: no message of this group has used up its retries. This is harmless.':
-    '{0} 尚不存在：该消费组还没有消息用尽重试次数。这没有影响。',
-  '{} does not exist, because automatic topic creation is off (autoCreateTopicEnable). This is harmless. Producers query it after they have found no route for their own topic.':
-    '{0} 不存在，因为自动创建主题已关闭（autoCreateTopicEnable）。这没有影响。生产者找不到自己主题的路由时才会查询它。',
+  '{} does not exist. A broker creates it when a consumer of this group needs it. If the consumers run but receive nothing, the brokers may lack the group: create it with mqadmin updateSubGroup.':
+    '{0} 不存在。该消费组的消费者需要时，Broker 会创建它。如果消费者在运行却收不到消息，Broker 上可能缺少该消费组：请用 mqadmin updateSubGroup 创建。',
+  '{} does not exist. A broker creates it when a message of this group has used up its retries.':
+    '{0} 不存在。该消费组有消息用尽重试次数时，Broker 会创建它。',
+  '{} does not exist, so automatic topic creation is off (autoCreateTopicEnable). This is harmless. Producers query it after they have found no route for their own topic.':
+    '{0} 不存在，因此自动创建主题处于关闭状态（autoCreateTopicEnable）。这没有影响。生产者找不到自己主题的路由时才会查询它。',
   'Clients of 4.3.0 query {} instead of TBW102, so they cannot create topics automatically. Upgrade them, or create their topics.':
     '4.3.0 的客户端查询的是 {0} 而不是 TBW102，因此无法自动创建主题。请升级客户端，或事先创建主题。',
   '{} does not exist, so message traces are lost. Set traceTopicEnable=true in a broker, and restart it.':
     '{0} 不存在，因此消息轨迹会丢失。请在一个 Broker 上设置 traceTopicEnable=true 并重启。',
+  '{} does not exist, so the traces of clients with accessChannel=CLOUD are lost. No broker creates this topic. Set accessChannel=LOCAL in these clients, and traceTopicEnable=true in a broker.':
+    '{0} 不存在，因此 accessChannel=CLOUD 的客户端的消息轨迹会丢失。Broker 不会创建该主题。请在这些客户端中设置 accessChannel=LOCAL，并在一个 Broker 上设置 traceTopicEnable=true。',
+  '{} does not exist. Proxies need it to share their consumers. A proxy creates it only at its start, and only if the brokers accept its credentials. If you run proxies, create it with mqadmin updateTopic.':
+    '{0} 不存在。Proxy 需要用它共享各自的消费者。Proxy 只在启动时创建它，而且需要 Broker 接受其凭据。如果使用了 Proxy，请用 mqadmin updateTopic 创建。',
+  '{} does not exist. Brokers create this topic for the replies of their cluster since 4.6.0. Only requests that wait for a reply need it.':
+    '{0} 不存在。从 4.6.0 起，Broker 会为所在集群的应答消息创建该主题。只有等待应答的请求才需要它。',
   '{} is the name of a cluster or a broker group. Brokers create this topic unless clusterTopicEnable or brokerTopicEnable is false.':
     '{0} 是集群或 Broker 组的名称。除非 clusterTopicEnable 或 brokerTopicEnable 为 false，Broker 会自行创建该主题。',
   '{} is named after a cluster that does not exist. The clusters are: {}. A proxy takes this name from rocketMQClusterName.':
     '{0} 对应的集群不存在。现有的集群为：{1}。Proxy 的集群名称来自 rocketMQClusterName。',
-  '{} does not exist. RocketMQ creates this topic itself when a feature needs it.':
-    '{0} 不存在。需要时 RocketMQ 会自行创建该主题。',
+  '{} does not exist. Its name is reserved for RocketMQ. A broker creates such a topic only if it knows the name and uses its feature.':
+    '{0} 不存在。该名称由 RocketMQ 保留。只有当 Broker 认识该名称并使用相应功能时，才会创建这类主题。',
   '{} is write-only (brokerPermission)': '{0} 为只写（brokerPermission）',
   '{} is read-only (brokerPermission)': '{0} 为只读（brokerPermission）',
   '{} is cut off from this name server': '{0} 与本节点之间的链路中断',

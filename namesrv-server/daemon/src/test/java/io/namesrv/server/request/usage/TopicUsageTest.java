@@ -124,13 +124,26 @@ class TopicUsageTest {
                     "prod%TBW102",
                     "RMQ_SYS_TRACE_TOPIC",
                     "rmq_sys_TRACE_DATA_r",
-                    "c_REPLY_TOPIC",
+                    "c1_REPLY_TOPIC",
+                    "prod%c1_REPLY_TOPIC",
                     "DefaultHeartBeatSyncerTopic",
                     TestBroker.master().cluster());
             query(connect(), "ordres");
             advance(5);
         }
         assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
+    }
+
+    @Test
+    void reply_suffix_hides_no_missing_topic_of_an_application() throws IOException {
+        DaemonConnection client = connect();
+        for (int i = 0; i < 2; i++) {
+            query(client, "SMS_REPLY_TOPIC");
+            advance(5);
+        }
+
+        assertThat(usage().missingTopics(any -> true).map(missing -> missing.topic()))
+                .containsExactly("SMS_REPLY_TOPIC");
     }
 
     @Test

@@ -144,11 +144,11 @@ final class ExplainVerdictsDaemonTest {
         assertThat(verdict("%RETRY%" + "g".repeat(60) + "+" + "t".repeat(70)))
                 .singleElement()
                 .asString()
-                .endsWith("This is harmless.");
+                .endsWith("mqadmin updateSubGroup.");
         assertThat(verdict("%RETRY%" + "g".repeat(120)))
                 .singleElement()
                 .asString()
-                .endsWith("This is harmless.");
+                .endsWith("mqadmin updateSubGroup.");
         assertThat(verdict("%RETRY%" + "g".repeat(121)))
                 .singleElement()
                 .asString()

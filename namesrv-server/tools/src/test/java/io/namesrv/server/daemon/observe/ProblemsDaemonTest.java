@@ -227,15 +227,18 @@ class ProblemsDaemonTest extends ProblemsFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "%RETRY%g2 | 0 | no consumer of this group has connected",
-                "prod%RETRY%g2 | 0 | no consumer of this group has connected",
-                "%DLQ%g1 | 0 | no message of this group has used up its retries",
+                "%RETRY%g2 | 0 | receive nothing, the brokers may lack the group: create it with mqadmin updateSubGroup.",
+                "%RETRY%g2+orders | 0 | mqadmin updateSubGroup",
+                "prod%RETRY%g2 | 0 | mqadmin updateSubGroup",
+                "%DLQ%g1 | 0 | when a message of this group has used up its retries",
                 "TBW102 | 0 | automatic topic creation is off (autoCreateTopicEnable). This is harmless.",
-                "rmq_sys_wheel_timer | 0 | RocketMQ creates this topic itself",
+                "rmq_sys_wheel_timer | 0 | Its name is reserved for RocketMQ.",
+                "rmq_sys_TRACE_DATA_DefaultRegion | 1 | accessChannel=CLOUD are lost",
+                "DefaultHeartBeatSyncerTopic | 1 | only if the brokers accept its credentials",
                 "AUTO_CREATE_TOPIC_KEY | 1 | Clients of 4.3.0 query",
                 "RMQ_SYS_TRACE_TOPIC | 1 | Set traceTopicEnable=true",
                 "DefaultCluster | 1 | The clusters are: c1.",
-                "c2_REPLY_TOPIC | 1 | The clusters are: c1.",
+                "c1_REPLY_TOPIC | 1 | for the replies of their cluster",
                 "c1 | 1 | clusterTopicEnable"
             })
     void topic_that_rocketmq_names_has_its_own_verdict_and_no_command(String topic, int exitCode, String text)
@@ -245,6 +248,15 @@ class ProblemsDaemonTest extends ProblemsFixture {
 
         assertThat(verdict(topic)).singleElement().asString().contains(text);
         assertThat(run("explain", "--strict", topic).exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void topic_with_the_reply_suffix_belongs_to_an_application_unless_it_names_a_cluster() throws Exception {
+        daemon.register(numbered(1));
+
+        assertThat(run("explain", "SMS_REPLY_TOPIC").out())
+                .contains("no broker has registered this topic", "mqadmin updateTopic")
+                .doesNotContain("named after a cluster");
     }
 
     @Test
