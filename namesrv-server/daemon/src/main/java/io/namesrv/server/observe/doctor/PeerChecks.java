@@ -14,6 +14,7 @@ import io.namesrv.server.observe.doctor.finding.Suggestion;
 import io.namesrv.server.peer.compare.ComparisonResult;
 import io.namesrv.server.peer.compare.Difference;
 import io.namesrv.server.peer.compare.DifferenceKind;
+import io.namesrv.server.peer.compare.PartialTopics;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.compare.ServerSummary;
 import io.namesrv.server.peer.directory.PeerView;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -143,6 +145,31 @@ final class PeerChecks {
                 .filter(broker -> suggester.served())
                 .map(broker -> suggester.updateBroker(
                         Suggestion.SET_NAMESRV_ADDR, broker, "namesrvAddr", suggester.allAddresses())));
+    }
+
+    /** Finds topics for which only some name servers have a route. No command can tell whether a topic is still needed. */
+    static void differingTopics(Inspection inspection, Findings findings) {
+        latestComparison(inspection, findings).ifPresent(comparison -> {
+            PartialTopics topics = inspection.sources().servers().comparisons().partialTopics();
+            if (!topics.isComplete()) {
+                findings.skip("more topics differ than a comparison names");
+            }
+            Map<String, PartialTopics.Gap> gaps = topics.lasting();
+            findings.addAll(
+                    List.copyOf(gaps.keySet()),
+                    topic -> describeTopic(topic, Objects.requireNonNull(gaps.get(topic)), comparison, inspection));
+        });
+    }
+
+    private static Finding describeTopic(
+            String topic, PartialTopics.Gap gap, ComparisonResult comparison, Inspection inspection) {
+        List<String> lacking = gap.missingAt().stream()
+                .map(server -> nameOf(server, comparison, inspection))
+                .sorted()
+                .toList();
+        Phrase cause = Phrase.of(
+                "{} has no route at {}, but has one at another name server.", topic, String.join(", ", lacking));
+        return Finding.ofTopic(topic, cause).affecting(lacking).startedBy(gap.since());
     }
 
     /** Finds groups that are drained at only some name servers. */

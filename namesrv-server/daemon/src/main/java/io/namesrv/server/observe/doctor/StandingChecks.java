@@ -112,6 +112,7 @@ public final class StandingChecks {
         add(CheckName.VIEW_RULE_UNUSED, addresses::unusedViewRules);
         add(CheckName.PEER_UNREACHABLE, PeerChecks::unreachable);
         add(CheckName.PEER_BROKERS_DIFFER, PeerChecks::differingBrokers);
+        add(CheckName.PEER_TOPICS_DIFFER, PeerChecks::differingTopics);
         add(CheckName.PEER_DRAINS_DIFFER, PeerChecks::differingDrains);
         add(CheckName.PEER_KEYS_DIFFER, PeerChecks::differingKeys);
         add(CheckName.PEER_SETTINGS_DIFFER, PeerChecks::differingSettings);

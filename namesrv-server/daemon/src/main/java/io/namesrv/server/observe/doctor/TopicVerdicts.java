@@ -100,6 +100,9 @@ final class TopicVerdicts {
         if (finding.hasAdvice(Advice.CORRECT_CLUSTER)) {
             return false; // no request for a topic depends on the cluster of a slave
         }
+        if (check == CheckName.PEER_TOPICS_DIFFER) {
+            return finding.object().equals(topic);
+        }
         if (FAILURES.contains(check) || MISSING_ROUTES.contains(check)) {
             return !Collections.disjoint(finding.subjects().groups(), groups)
                     || (queues.isEmpty() && lost.isEmpty() && MISSING_ROUTES.contains(check));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A difference between servers. Control characters in all texts are escaped.
@@ -94,6 +95,13 @@ public record Difference(
 
     public String subject() {
         return about.text();
+    }
+
+    /** Returns the servers that lack the entry. */
+    Set<String> missingAt() {
+        return values.keySet().stream()
+                .filter(server -> MISSING.equals(values.get(server)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public Map<String, String> valuesByServer() {

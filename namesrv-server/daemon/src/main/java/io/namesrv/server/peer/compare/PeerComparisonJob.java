@@ -67,7 +67,8 @@ public final class PeerComparisonJob implements AutoCloseable {
             Optional<ComparisonResult> latest,
             Map<String, PeerResult> peers,
             Set<String> aliases,
-            DisagreementFinder.Result disagreements) {}
+            DisagreementFinder.Result disagreements,
+            PartialTopics partialTopics) {}
 
     /** The servers to compare, their IP addresses, and the account that signs the queries. This server comes first. */
     private record Setup(List<String> addresses, List<String> ips, Optional<Credentials> account) {}
@@ -80,7 +81,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     private @Nullable Setup setup;
     private @Nullable ServerComparator comparator;
     private boolean closed;
-    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), DisagreementFinder.Result.NONE);
+    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), DisagreementFinder.Result.NONE, PartialTopics.NONE);
 
     /** Creates a job without starting it. */
     public PeerComparisonJob(
@@ -170,7 +171,8 @@ public final class PeerComparisonJob implements AutoCloseable {
                 Optional.of(comparison).filter(result -> !result.isOneServer()),
                 peers,
                 comparison.aliases().keySet(),
-                findDisagreements(comparison));
+                findDisagreements(comparison),
+                state.partialTopics().after(comparison, directory.clocks().steady().millis()));
         if (wasEqual && !comparison.isOneServer() && !comparison.equal()) {
             log.warn(
                     "name server differs from peers differences={} first={}",
@@ -194,6 +196,10 @@ public final class PeerComparisonJob implements AutoCloseable {
     /** Returns the key/value settings and drains that differed in the latest comparison. */
     public DisagreementFinder.Result disagreements() {
         return state.disagreements();
+    }
+
+    public PartialTopics partialTopics() {
+        return state.partialTopics();
     }
 
     /** Returns the latest comparison; empty if none is complete yet, or if all its addresses led to this server. */

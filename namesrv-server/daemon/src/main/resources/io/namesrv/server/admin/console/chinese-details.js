@@ -195,6 +195,7 @@ export const CHINESE_DETAILS = {
 
   // skipped checks
   'no broker is registered': '没有已注册的 Broker',
+  'more topics differ than a comparison names': '不一致的主题超过了一次对比能列出的数量',
   'the first comparison has not finished': '第一次对比尚未完成',
   'comparePeers contains no other name server': 'comparePeers 中没有其他节点',
   'the check failed, see namesrv.log': '巡检执行失败，详见 namesrv.log',

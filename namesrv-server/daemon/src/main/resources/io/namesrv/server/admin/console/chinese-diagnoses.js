@@ -214,6 +214,11 @@ export const CHINESE_DIAGNOSES = {
     '此脚本包含多种修复。可用 --repair NAME 选择其中一种。',
   'Repair {}, for {}: {}': '修复 {0}，针对 {1}：{2}',
   'Other findings of this check need the repair {}.': '该巡检项的其他问题需要修复 {0}。',
+  '{} has no route at {}, but has one at another name server.': '{0} 在 {1} 上没有路由，但在其他 NameServer 上有。',
+  'Clients of the topic succeed or fail depending on their name server.':
+    '该主题的客户端能否成功，取决于它使用哪个 NameServer。',
+  'If a server reports topics_skipped, raise its limit. Otherwise, the brokers probably no longer have the topic: create it again with mqadmin updateTopic, or run mqadmin deleteTopic for all name servers.':
+    '如果某个节点报告了 topics_skipped，请提高它的上限。否则很可能是 Broker 上已没有该主题：请用 mqadmin updateTopic 重新创建，或对所有 NameServer 执行 mqadmin deleteTopic。',
   'Clients and brokers get different values from different name servers.':
     '客户端和 Broker 从不同的 NameServer 得到不同的值。',
   'The command repeats the latest change at all name servers. If that is unknown, it sets the most frequent value. If there is no command, run mqadmin updateKvConfig with the right value.':

@@ -398,6 +398,7 @@ export const CHINESE = {
   'Groups that stay drained': '长期摘流的 Broker 组',
   'Brokers that differ between name servers': '各 NameServer 的 Broker 不一致',
   'Drains that differ between name servers': '各 NameServer 上不一致的摘流状态',
+  'Topics that only some name servers have': '只有部分 NameServer 有的主题',
   'Keys that differ between name servers': '各 NameServer 上不一致的 KV 配置',
   'Settings that differ between name servers': '各 NameServer 的配置不一致',
   'Expiring certificates': '即将过期的证书',

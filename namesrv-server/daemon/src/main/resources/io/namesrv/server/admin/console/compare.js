@@ -24,6 +24,7 @@ const REPAIRS = {
   BROKER: ['peer_brokers_differ', 'server_without_brokers'],
   BROKER_ADDRESS: ['peer_brokers_differ'],
   BROKER_CLUSTER: ['peer_brokers_differ'],
+  TOPIC: ['peer_topics_differ'],
   PERM: ['peer_drains_differ'],
   KV: ['peer_keys_differ', 'peer_drains_differ'],
   SETTING: ['peer_settings_differ'],

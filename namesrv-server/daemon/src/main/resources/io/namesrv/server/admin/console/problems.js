@@ -66,6 +66,7 @@ const CHECKS = {
   write_perm_withheld: [t`Groups that stay drained`, 'brokers'],
   peer_brokers_differ: [t`Brokers that differ between name servers`, 'compare'],
   peer_drains_differ: [t`Drains that differ between name servers`, 'compare'],
+  peer_topics_differ: [t`Topics that only some name servers have`, 'compare'],
   peer_keys_differ: [t`Keys that differ between name servers`, 'compare'],
   peer_settings_differ: [t`Settings that differ between name servers`, 'compare'],
   certificate_expiring: [t`Expiring certificates`, 'health'],

@@ -43,6 +43,7 @@ class AlertRulesTest {
                 .containsExactly(
                         "server_without_brokers",
                         "peer_brokers_differ",
+                        "peer_topics_differ",
                         "peer_drains_differ",
                         "peer_keys_differ",
                         "group_drained");

@@ -76,6 +76,10 @@ public record CheckDescription(Severity severity, String meaning, String advice)
                 Severity.WARNING.describe(
                         "Clients get different routes from different name servers.",
                         "Check that namesrvAddr of the broker lists all name servers, and that the broker can reach them. A new namesrvAddr needs a restart of brokers before 4.9.4. Do not set it for brokers that poll a list of name servers.");
+            case PEER_TOPICS_DIFFER ->
+                Severity.WARNING.describe(
+                        "Clients of the topic succeed or fail depending on their name server.",
+                        "If a server reports topics_skipped, raise its limit. Otherwise, the brokers probably no longer have the topic: create it again with mqadmin updateTopic, or run mqadmin deleteTopic for all name servers.");
             case PEER_DRAINS_DIFFER ->
                 Severity.WARNING.describe(
                         "Only the producers of some name servers send to the group.",

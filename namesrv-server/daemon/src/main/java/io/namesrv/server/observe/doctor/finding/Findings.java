@@ -31,6 +31,7 @@ public final class Findings {
             CheckName.TOPIC_MISSING,
             CheckName.MASTER_LACKS_TOPICS,
             CheckName.ORDER_CONF_BROKEN,
+            CheckName.PEER_TOPICS_DIFFER,
             CheckName.PEER_KEYS_DIFFER,
             CheckName.WRITE_QUEUES_EXCEED_READ,
             CheckName.TOPIC_ON_ONE_BROKER,
