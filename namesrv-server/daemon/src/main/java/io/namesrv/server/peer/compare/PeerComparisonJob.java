@@ -78,10 +78,12 @@ public final class PeerComparisonJob implements AutoCloseable {
     private final Supplier<Optional<SslContext>> tls;
     private final DisagreementFinder disagreementFinder;
     private final JobScheduler scheduler = new JobScheduler("namesrv-compare");
+    private final DifferenceLog differenceLog = new DifferenceLog(log);
     private @Nullable Setup setup;
     private @Nullable ServerComparator comparator;
     private boolean closed;
-    private volatile State state = new State(Optional.empty(), Map.of(), Set.of(), DisagreementFinder.Result.NONE, PartialTopics.NONE);
+    private volatile State state =
+            new State(Optional.empty(), Map.of(), Set.of(), DisagreementFinder.Result.NONE, PartialTopics.NONE);
 
     /** Creates a job without starting it. */
     public PeerComparisonJob(
@@ -163,8 +165,7 @@ public final class PeerComparisonJob implements AutoCloseable {
     }
 
     private void recordResult(ComparisonResult comparison) {
-        // Log only when the servers start to differ or agree again.
-        boolean wasEqual = latest().map(ComparisonResult::equal).orElse(true);
+        long nowMillis = directory.clocks().steady().millis();
         Map<String, PeerResult> peers = peers();
         peers.replaceAll((address, peer) -> peer.after(comparison, directory.localAddress(), address));
         state = new State(
@@ -172,15 +173,8 @@ public final class PeerComparisonJob implements AutoCloseable {
                 peers,
                 comparison.aliases().keySet(),
                 findDisagreements(comparison),
-                state.partialTopics().after(comparison, directory.clocks().steady().millis()));
-        if (wasEqual && !comparison.isOneServer() && !comparison.equal()) {
-            log.warn(
-                    "name server differs from peers differences={} first={}",
-                    comparison.differences().size(),
-                    comparison.differences().get(0).text());
-        } else if (!wasEqual && comparison.equal()) {
-            log.info("name server agrees with peers again");
-        }
+                state.partialTopics().after(comparison, nowMillis));
+        differenceLog.record(comparison.differences(), nowMillis);
     }
 
     private DisagreementFinder.Result findDisagreements(ComparisonResult comparison) {
