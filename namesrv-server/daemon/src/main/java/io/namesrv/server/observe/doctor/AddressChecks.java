@@ -52,7 +52,7 @@ final class AddressChecks {
     List<Finding> find(List<BrokerLiveInfo> brokers, CommandSuggester suggester) {
         List<BrokerLiveInfo> candidates = brokers.stream()
                 .filter(broker -> hostOf(broker.brokerAddr())
-                        .map(host -> isLoopback(host) || isWildcard(host))
+                        .map(host -> isLoopback(host) || isNoDestination(host))
                         .orElse(true))
                 .toList();
         if (candidates.isEmpty()) {
@@ -79,7 +79,7 @@ final class AddressChecks {
                     .orElse(Repair.NONE);
             Optional<String> host = hostOf(broker.brokerAddr());
             String name = BrokerChecks.nameOf(broker);
-            if (host.isEmpty() || isWildcard(host.get())) {
+            if (host.isEmpty() || isNoDestination(host.get())) {
                 Phrase cause = Phrase.of(
                         "{} has registered {}, which is not the address of a host.", name, broker.brokerAddr());
                 findings.add(
@@ -192,6 +192,11 @@ final class AddressChecks {
         return host.equals("localhost")
                 || host.equals("::1")
                 || (host.startsWith("127.") && NetUtil.isValidIpV4Address(host));
+    }
+
+    /** The addresses in 0.0.0.0/8 are valid only as the source of a packet. */
+    private static boolean isNoDestination(String host) {
+        return isWildcard(host) || (host.startsWith("0.") && NetUtil.isValidIpV4Address(host));
     }
 
     private static boolean isWildcard(String host) {

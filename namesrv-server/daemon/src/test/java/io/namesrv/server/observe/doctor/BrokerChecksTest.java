@@ -57,6 +57,7 @@ class BrokerChecksTest {
                 "localhost:10911 | 203.0.113.1 | 127.0.0.1 | b1/0 runs on 203.0.113.1, but has registered the loopback address localhost:10911. [mqadmin updateBrokerConfig -n ns:9876 -b localhost:10911 -k brokerIP1 -v 203.0.113.1]",
                 "[::1]:10911 | 127.0.0.1 | 203.0.113.2 | b1/0 has registered the loopback address [::1]:10911, but other machines use this name server. []",
                 "0.0.0.0:10911 | 127.0.0.1 | 127.0.0.1 | b1/0 has registered 0.0.0.0:10911, which is not the address of a host. []",
+                "0.0.1.1:10911 | 127.0.0.1 | 127.0.0.1 | b1/0 has registered 0.0.1.1:10911, which is not the address of a host. []",
                 "10.0.0.1 :10911 | 203.0.113.1 | 127.0.0.1 | b1/0 has registered 10.0.0.1 :10911, which is not the address of a host. []"
             })
     void address_is_reported_if_clients_cannot_use_it(
