@@ -1,7 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.RouteSnapshot;
-import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.CheckName;
@@ -18,6 +17,7 @@ import io.namesrv.server.observe.layout.GroupQueues;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
+import io.namesrv.server.observe.layout.TopicKinds;
 import io.namesrv.server.route.change.PlannedWork;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
@@ -250,7 +250,7 @@ public final class StandingChecks {
         Map<String, RemovedQueues> removalOfGroup = new HashMap<>();
         sources.removals().topics().forEachOfGroups(groups, (topic, row) -> {
             removalOfGroup.putIfAbsent(row.queues().brokerName(), row);
-            if (ReservedTopics.kindOf(topic, row) == TopicKind.NORMAL) {
+            if (TopicKinds.isNeeded(topic, ReservedTopics.kindOf(topic, row))) {
                 lost.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(row);
             }
         });

@@ -18,6 +18,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.OrderConf;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
+import io.namesrv.server.observe.layout.TopicKinds;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
@@ -126,8 +127,8 @@ final class TopicChecks {
             // An order topic has its own placement, so the first topic stands for all.
             if (diagnosis.isUnavailable(placement.topics().get(0), placement.queues(), List.of())) {
                 List<String> topics = placement.topics().stream()
-                        .filter(topic ->
-                                !inspection.lostQueues().containsKey(topic) && TopicKind.of(topic) == TopicKind.NORMAL)
+                        .filter(topic -> !inspection.lostQueues().containsKey(topic)
+                                && TopicKinds.isNeeded(topic, TopicKind.of(topic)))
                         .toList();
                 add(topics, new Rows(placement.queues(), List.of()), diagnosis, findings, causes);
             }

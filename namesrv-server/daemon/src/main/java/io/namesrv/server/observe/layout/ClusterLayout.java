@@ -56,6 +56,7 @@ public final class ClusterLayout {
         topics.forEach(topic -> {
             String name = topic.topic();
             if (name.equals(TRACE_TOPIC)
+                    || name.equals(TopicKinds.PROXY_TOPIC)
                     || staticTopics.contains(name)
                     || !orderConfs.getOrDefault(name, "").isEmpty()) {
                 addPinned(topic);

@@ -25,6 +25,11 @@ public final class TopicKinds {
         this.clusters = groups.values().stream().map(BrokerData::cluster).collect(Collectors.toSet());
     }
 
+    /** Returns whether clients fail without a topic of this name and kind: it is an application's, or that of the proxies. */
+    public static boolean isNeeded(String topic, TopicKind kind) {
+        return kind == TopicKind.NORMAL || topic.equals(PROXY_TOPIC);
+    }
+
     /** Returns the kind of a topic that has these queues. It is {@code NORMAL} if it is so on any of its groups. */
     public TopicKind of(String topic, List<TopicQueueEntry> queues) {
         TopicKind byName = byName(topic);

@@ -2,6 +2,7 @@ package io.namesrv.server.daemon.observe;
 
 import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
+import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -257,6 +258,20 @@ class ProblemsDaemonTest extends ProblemsFixture {
         assertThat(run("explain", "SMS_REPLY_TOPIC").out())
                 .contains("no broker has registered this topic", "mqadmin updateTopic")
                 .doesNotContain("named after a cluster");
+    }
+
+    @Test
+    void topic_of_the_proxies_needs_a_writable_queue() throws Exception {
+        String proxies = "DefaultHeartBeatSyncerTopic";
+        daemon.register(broker(1, "orders", proxies), broker(2, "orders"));
+        assertThat(problems()).isEmpty();
+        assertThat(run("impact", "b2").exitCode()).isZero();
+        assertThat(run("impact", "b1").out()).contains("1 topic would have no writable queue", proxies);
+
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+
+        await().untilAsserted(() -> assertThat(problems())
+                .anyMatch(problem -> problem.startsWith("topic_unavailable: Producers cannot send to " + proxies)));
     }
 
     @Test
