@@ -1,5 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.server.observe.doctor.finding.Severity;
+import java.util.Optional;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -55,7 +57,7 @@ final class ZoneCheck {
                 continue;
             }
             Finding finding = describe(zone, gaps, findings.limit());
-            findings.add(finding);
+            findings.add(finding, unconfirmedAs(zone, finding));
             for (Gap gap : findings.silences().apply(finding.object()) ? List.<Gap>of() : gaps) {
                 if (lacking.failureOf(gap.topics().get(0), gap.placement().queues())
                         .isEmpty()) {
@@ -67,6 +69,17 @@ final class ZoneCheck {
                 }
             }
         }
+    }
+
+    /** After a start, the zone can have a broker that has not registered yet, even one that this server does not know. */
+    private Optional<Severity> unconfirmedAs(String zone, Finding finding) {
+        List<String> groups = new ArrayList<>(finding.subjects().groups());
+        inspection.sources().removals().brokers().list().stream()
+                .filter(lost -> lost.zone().equalsIgnoreCase(zone))
+                .forEach(lost -> groups.add(lost.name()));
+        return groups.isEmpty() && !inspection.states().waitingTime().isZero()
+                ? Optional.of(Severity.WARNING)
+                : inspection.unconfirmedAs(groups);
     }
 
     /** Returns the findings about the topics of the inspection. */

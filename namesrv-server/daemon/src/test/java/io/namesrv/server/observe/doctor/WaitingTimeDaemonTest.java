@@ -1,5 +1,8 @@
 package io.namesrv.server.observe.doctor;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
 import static io.namesrv.server.observe.doctor.RestartableServer.WAITING_MILLIS;
 import static io.namesrv.server.observe.doctor.RestartableServer.textOf;
 import static io.namesrv.server.support.ProblemsFixture.broker;
@@ -130,6 +133,32 @@ class WaitingTimeDaemonTest {
             client.request(query);
         }
         assertThat(server.problems()).singleElement().asString().startsWith("error topic_missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unknown, warning", "stopped, info", "lost, warning"})
+    void zone_is_no_error_while_its_broker_can_still_register(String state, String severity) throws Exception {
+        TestBroker east = stoppedOnThisMachine(master).with("__ZONE_NAME", "east");
+        if (!state.equals("unknown")) {
+            server.register(east);
+        }
+        if (state.equals("lost")) {
+            server.disconnect(east);
+        }
+        server.restart();
+        Request query = Request.route("orders").with("__ZONE_MODE", true).with("__ZONE_NAME", "east");
+        DaemonConnection client = server.daemon.connect();
+
+        for (String expected : List.of(severity, severity, severity, "error")) {
+            server.register(broker(2, "orders").with("__ZONE_NAME", "west"));
+            client.request(query);
+            assertThat(server.problems())
+                    .filteredOn(problem -> problem.contains("zone mode"))
+                    .singleElement()
+                    .asString()
+                    .startsWith(expected + " topic_unavailable");
+            server.advance(25_000);
+        }
     }
 
     @Test
