@@ -1,5 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.route.change.StoredLosses;
 import static io.namesrv.server.observe.doctor.RestartableServer.WAITING_MILLIS;
 import static io.namesrv.server.observe.doctor.RestartableServer.textOf;
 import static io.namesrv.server.support.ProblemsFixture.broker;
@@ -129,6 +131,20 @@ class RememberedLossesDaemonTest {
             assertThat(server.report()).containsEntry("moreUnavailableTopics", true);
             assertThat(headline()).endsWith("and at least 20 topics are unavailable");
         }
+    }
+
+    @Test
+    void counts_say_at_least_if_the_limit_has_cut_the_file() throws Exception {
+        loseMaster();
+        server.advance(1_000);
+        StoredLosses cut = server.daemon.internals().removals().toStored(2_000);
+        server.stop();
+        Files.write(file(), RecordJson.encode(cut));
+
+        server.start();
+
+        assertThat(server.report().getIntValue("unavailableTopics")).isBetween(100, 299);
+        assertThat(headline()).contains("and at least ");
     }
 
     @Test
