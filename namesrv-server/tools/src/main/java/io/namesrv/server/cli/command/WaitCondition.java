@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.server.observe.doctor.finding.Waiting;
 import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.MasterAddress;
@@ -26,6 +27,9 @@ import java.util.stream.Collectors;
  */
 final class WaitCondition {
     private record Member(String group, String address) {}
+
+    /** The part of the list of problems that the command needs. */
+    public record Report(Optional<Waiting> waiting) {}
 
     private final int masters;
     private final List<String> brokers;
@@ -90,7 +94,19 @@ final class WaitCondition {
                 break;
             }
         }
-        return missing;
+                return awaitsRestored && missing.isEmpty() ? checkAwaited(client) : missing;
+    }
+
+    /** Returns the brokers for which the server itself still waits, such as those whose port was closed at its start. */
+    private static List<String> checkAwaited(AdminClient client) throws CliException {
+        Response response = client.get("/api/v1/problems");
+        if (!response.isSuccessful()) {
+            throw new CliException(client.errorMessage(response));
+        }
+        return RecordJson.read(client.parse(response.body()), Report.class).waiting().stream()
+                .flatMap(waiting -> waiting.brokers().items().stream())
+                .map(name -> name + ": not registered since the start")
+                .toList();
     }
 
     private List<String> checkRestored(List<Broker> listed, List<Event.Json> lost) {

@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.cli;
 
+import io.namesrv.server.support.Http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -37,7 +38,7 @@ class WaitDaemonTest {
 
     @RegisterExtension
     final TestDaemon daemon =
-            new TestDaemon().with(clock).with("adminPort", adminPort).with("routeSnapshotEnable", true);
+            new TestDaemon().with(clock).with("adminPort", adminPort).with("routeSnapshotEnable", true).with("scanNotActiveBrokerInterval", 100);
 
     private Result check(String... options) {
         pause();
@@ -48,6 +49,13 @@ class WaitDaemonTest {
 
     private static void pause() {
         await().pollDelay(PAUSE).until(() -> true);
+    }
+
+    /** Advances the clock, and waits for a scan, because a server whose scan is late is not ready. */
+    private void pass(long millis) {
+        clock.advance(millis);
+        await().until(() -> new Http(adminPort).get("/readyz").statusCode() == 200);
+        daemon.internals().scanNow();
     }
 
     private static Result missing(String... items) {
@@ -117,12 +125,12 @@ class WaitDaemonTest {
         daemon.register(TestBroker.numbered(1), TestBroker.numbered(2));
         daemon.restart();
 
-        Result result = withSteps(() -> await().until(() -> {
-                    clock.advance(20_000);
-                    daemon.register(TestBroker.numbered(1));
-                    daemon.internals().scanNow();
-                    return !daemon.internals().lostBrokers().list().isEmpty();
-                }))
+        Result result = withSteps(() -> {
+                    while (daemon.brokerGroups().contains("b2")) {
+                        pass(20_000);
+                        daemon.register(TestBroker.numbered(1));
+                    }
+                })
                 .run("wait");
 
         assertThat(result)
@@ -131,6 +139,20 @@ class WaitDaemonTest {
                         "",
                         "timed out after 120 s while waiting for:\n"
                                 + "  b2/0 at 10.1.0.3:10911: removed before it registered\n"));
+    }
+
+    @Test
+    void stopped_broker_of_this_machine_is_missing_until_the_waiting_time_ends() throws Exception {
+        TestBroker stopped = TestBroker.numbered(2).addr("127.0.0.1:" + FreePorts.forServer()).with("haServerAddr", "127.0.0.1:10912");
+        daemon.register(TestBroker.master(), stopped);
+        daemon.restart();
+        daemon.register(TestBroker.master());
+
+        assertThat(check()).isEqualTo(missing("b2/0: not registered since the start"));
+
+        pass(65_000);
+        daemon.register(TestBroker.master());
+        assertThat(check()).isEqualTo(READY);
     }
 
     @Test
