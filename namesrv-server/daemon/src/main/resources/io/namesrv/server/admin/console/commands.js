@@ -1,6 +1,6 @@
 // Draws the commands of a repair. A response has only the first commands of a long one, so this module loads the others.
 import {get} from './api.js';
-import {announce, button, copy, copyable, count, escaped, h} from './dom.js';
+import {announce, button, copyable, copyLoaded, count, escaped, h} from './dom.js';
 import {t} from './language.js';
 
 /** A longer block scrolls. */
@@ -39,24 +39,19 @@ async function loadScript(name, repair, ids) {
   };
 }
 
-function download(text, name) {
+function download(text, amount, name) {
   const href = URL.createObjectURL(new Blob([escaped(text)], {type: 'text/plain'}));
   h.a({href, download: `${name}.sh`}).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
-  return true;
+  announce(t`Saved ${amount}.`);
 }
 
-/** Loads a complete repair, passes it to `deliver`, and reports the outcome. */
-async function deliverAll(name, load, deliver, report) {
+/** Loads a complete repair, and passes it to `deliver`, which reports the outcome. */
+async function deliverAll(name, load, deliver) {
   announce(t`Loading…`, Infinity);
   const {comments, commands} = await load().catch(() => ({}));
   if (!commands) return announce(t`The commands could not be loaded. Nothing was copied or saved.`);
-  const delivered = await deliver(`${[...comments, script(commands)].join('\n')}\n`, name);
-  announce(
-    delivered
-      ? report(count(commands.length, 'command'))
-      : t`The browser has not allowed the copy. Download the commands instead.`,
-  );
+  await deliver(`${[...comments, script(commands)].join('\n')}\n`, count(commands.length, 'command'), name);
 }
 
 /**
@@ -71,19 +66,13 @@ export function repairBlock(name, findings, hasOthers) {
   const selection = repair === 'usual' ? name : [name, '--repair', repair].join(' ');
   const comment = t`# Incomplete. For all commands, run mqnamesrv doctor --commands ${selection}`;
   const load = () => loadScript(name, repair, hasOthers ? null : findings.map(({id}) => id));
-  const action = (deliver, report) => () => deliverAll(name, load, deliver, report);
+  const action = deliver => () => deliverAll(name, load, deliver);
   return [
     commandBlock([comment, ...commands], object),
     h.p(
       {class: 'toggle complete'},
-      button(
-        t`Copy all commands`,
-        action(copy, total => t`Copied ${total}.`),
-      ),
-      button(
-        t`Download all commands`,
-        action(download, total => t`Saved ${total}.`),
-      ),
+      button(t`Copy all commands`, action(copyLoaded)),
+      button(t`Download all commands`, action(download)),
     ),
   ];
 }

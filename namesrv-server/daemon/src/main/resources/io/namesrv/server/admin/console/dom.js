@@ -210,22 +210,35 @@ export const shellQuoted = text => (/^[\w./%-]+$/.test(text) ? text : `'${text.r
 export const withEscapes = name =>
   name.replace(/[\p{Cc}\p{Cf}\xa0-\xff\u2028\u2029]|\\(?=u)/gu, char => char.split('').map(escapeSequence).join(''));
 
-/** Copies a text, and returns whether the browser has allowed it. */
+/**
+ * Copies a text without the clipboard API, which browsers offer only on localhost and over TLS. Older versions of
+ * Safari copy only if something is selected. Returns true only if the browser has taken the text.
+ */
+function copySelected(text) {
+  let isTaken = false;
+  const oncopy = event => {
+    event.clipboardData.setData('text/plain', text);
+    event.preventDefault();
+    isTaken = true;
+  };
+  const holder = h.pre({id: 'copied'}, text);
+  document.body.append(holder);
+  getSelection().selectAllChildren(holder);
+  document.addEventListener('copy', oncopy);
+  const isAllowed = document.execCommand('copy');
+  document.removeEventListener('copy', oncopy);
+  getSelection().removeAllRanges();
+  holder.remove();
+  return isAllowed && isTaken;
+}
+
+/** Copies a text, and returns whether the browser has allowed it. Most browsers allow it only during a click. */
 export async function copy(text) {
-  try {
-    await navigator.clipboard.writeText(escaped(text));
-    return true;
-  } catch {
-    // Browsers offer the clipboard only on localhost and over TLS.
-    const oncopy = event => {
-      event.clipboardData.setData('text/plain', escaped(text));
-      event.preventDefault();
-    };
-    document.addEventListener('copy', oncopy);
-    const allowed = document.execCommand('copy');
-    document.removeEventListener('copy', oncopy);
-    return allowed;
-  }
+  const written = navigator.clipboard?.writeText(escaped(text)).then(
+    () => true,
+    () => false,
+  );
+  return (written && (await written)) || copySelected(escaped(text));
 }
 
 let announcementTimer = 0;
@@ -236,6 +249,22 @@ export function announce(text, seconds = 5) {
   render(element, text);
   clearTimeout(announcementTimer);
   if (seconds < Infinity) announcementTimer = setTimeout(() => render(element), seconds * 1000);
+}
+
+/** Copies a text that was loaded after a click. If the browser no longer allows that, asks for a second click. */
+export async function copyLoaded(text, amount) {
+  if (await copy(text)) return announce(t`Copied ${amount}.`);
+  const origin = document.activeElement;
+  const close = outcome => {
+    announce(outcome);
+    origin.focus({preventScroll: true});
+  };
+  const retry = async () =>
+    close(
+      (await copy(text)) ? t`Copied ${amount}.` : t`The browser has not allowed the copy. Download the commands instead.`,
+    );
+  announce([t`Loaded ${amount}. `, button(t`Copy now`, retry), ' ', button(t`Cancel`, () => close(''))], Infinity);
+  document.querySelector('#announcement button').focus();
 }
 
 /** Text with a button that copies it. */
