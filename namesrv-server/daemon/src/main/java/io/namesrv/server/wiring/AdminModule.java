@@ -49,6 +49,7 @@ import io.namesrv.server.observe.status.ServerPhase;
 import io.namesrv.server.observe.status.StatusReport;
 import io.namesrv.server.observe.status.ThroughputSampler;
 import io.namesrv.server.observe.usage.ClusterUsage;
+import io.namesrv.server.observe.usage.UsageProcessor;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.NameServerList;
 import io.namesrv.server.peer.directory.PeerDirectory;
@@ -225,7 +226,7 @@ public final class AdminModule {
         EventLog eventLog = context.eventLog();
         CachedValue<RouteTableCopy> tables = RouteTableCopy.cacheOf(routes, System::nanoTime);
         ClusterUsage usage = new ClusterUsage(
-                routeModule.usage(), nameServers, routeModule.repair().peers(), context.wallClock());
+                new UsageProcessor(routeModule.usage(), sources.removals().topics()), nameServers, routeModule.repair().peers(), context.wallClock());
         TopicEndpoints topics = new TopicEndpoints(
                 sources,
                 tables,
@@ -240,7 +241,7 @@ public final class AdminModule {
         new ExplainEndpoint(sources, topics, config, queries, remoting.startupGate(), outages, inspector).addTo(router);
         new BrokerEndpoints(sources, tables, outages, inspector, eventLog).addTo(router);
         new ConnectionEndpoints(sources.connections(), remoting.server()::connections, routes).addTo(router);
-        new ClientTopicsEndpoint(usage, routes, sources.removals().topics()).addTo(router);
+        new ClientTopicsEndpoint(usage, routes, context.wallClock()).addTo(router);
         new EventEndpoint(eventLog).addTo(router);
         new EventStreamEndpoint(eventLog, status, routes, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);

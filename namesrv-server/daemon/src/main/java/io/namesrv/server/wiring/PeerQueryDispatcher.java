@@ -57,7 +57,8 @@ final class PeerQueryDispatcher {
                 context.dynamicConfig(),
                 context.clocks());
         this.digests = new DigestQuery(routeModule.queryService(), startupGate, context.dynamicConfig());
-        this.usage = new UsageProcessor(routeModule.usage());
+        this.usage =
+                new UsageProcessor(routeModule.usage(), routeModule.removals().topics());
     }
 
     /** Returns a processor that responds to the queries of peers, and passes other requests to {@code ordinary}. */

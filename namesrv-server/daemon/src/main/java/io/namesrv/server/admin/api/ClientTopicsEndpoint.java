@@ -15,23 +15,31 @@ import io.namesrv.server.observe.usage.ClusterUsage;
 import io.namesrv.server.observe.usage.ClusterUsage.ClientTopics;
 import io.namesrv.server.observe.usage.ClusterUsage.Coverage;
 import io.namesrv.server.request.usage.QueriedTopics;
-import io.namesrv.server.route.change.RemovedTopics;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The endpoint for the topics that a connection or a host has queried, at this server and its peers. */
 public final class ClientTopicsEndpoint {
-    /** A search for similar names reads all topics, so a response has only as many as one connection can need. */
+    /** A search for similar names reads all topics, so a list has only as many as one connection can need. */
     private static final int SEARCHES_MAX = 32;
 
-    /** A queried topic. {@code similar} is empty if it exists or was removed, or if too many topics are missing. */
-    public record Topic(String topic, boolean exists, Instant lastQuery, Optional<List<String>> similar) {}
+    /**
+     * A queried topic.
+     *
+     * @param removed whether the topic had a route, and has lost it
+     * @param similar empty if the topic exists or was removed, or if too many topics are missing
+     */
+    public record Topic(
+            String topic, boolean exists, boolean removed, Instant lastQuery, Optional<List<String>> similar) {}
 
     /** {@code closed} is the number of the {@code connections} that have closed. */
     public record TopicPage(
@@ -40,14 +48,22 @@ public final class ClientTopicsEndpoint {
             int closed,
             @Inline Coverage coverage) {}
 
+    /** All topics of a client, with the similar names of the first missing ones. */
+    private record Listing(ClientTopics topics, Map<String, List<String>> similar, Instant completedAt) {}
+
+    private record Shared(String client, CompletableFuture<Listing> listing) {}
+
     private final ClusterUsage usage;
     private final RouteInfoManager routes;
-    private final RemovedTopics removed;
+    private final Clock clock;
 
-    public ClientTopicsEndpoint(ClusterUsage usage, RouteInfoManager routes, RemovedTopics removed) {
+    /** The latest list. Used only on the event loop of the admin server. */
+    private @Nullable Shared shared;
+
+    public ClientTopicsEndpoint(ClusterUsage usage, RouteInfoManager routes, Clock clock) {
         this.usage = usage;
         this.routes = routes;
-        this.removed = removed;
+        this.clock = clock;
     }
 
     public void addTo(Router router) {
@@ -63,10 +79,15 @@ public final class ClientTopicsEndpoint {
         }
         int start = Pagination.cursor(request);
         int limit = Pagination.limit(request);
-        return usage.withTopicsOf(client, topics -> {
-            Page<Topic> page = Pagination.part(
-                    request, describe(topics, start, limit), topics.items().size());
-            return AdminResponse.json(new TopicPage(page, topics.connections(), topics.closed(), topics.coverage()));
+        return listing(client, start > 0).thenApply(listing -> {
+            ClientTopics topics = listing.topics();
+            int total = topics.items().size();
+            List<Topic> items = topics.items().subList(Math.min(start, total), total).stream()
+                    .limit(limit)
+                    .map(item -> describe(item, listing))
+                    .toList();
+            return AdminResponse.json(new TopicPage(
+                    Pagination.part(request, items, total), topics.connections(), topics.closed(), topics.coverage()));
         });
     }
 
@@ -74,21 +95,39 @@ public final class ClientTopicsEndpoint {
         return NetUtil.createByteArrayFromIpAddressString(HostPort.canonicalHost(text)) != null;
     }
 
-    private List<Topic> describe(ClientTopics topics, int start, int limit) {
-        List<QueriedTopics.Topic> shown =
-                topics.items().stream().skip(start).limit(limit).toList();
-        List<String> existing =
-                shown.stream().allMatch(QueriedTopics.Topic::exists) ? List.of() : routes.allTopicList();
-        List<Topic> items = new ArrayList<>();
-        for (QueriedTopics.Topic item : shown) {
-            boolean isUnknown = !item.exists() && removed.find(item.topic()).isEmpty();
-            // The missing topics come first.
-            Optional<List<String>> similar = !isUnknown || items.size() >= SEARCHES_MAX
-                    ? Optional.empty()
-                    : Optional.of(SimilarTopics.find(existing, item.topic()));
-            Instant lastQuery = topics.at().minusMillis(item.ageMillis()).truncatedTo(ChronoUnit.SECONDS);
-            items.add(new Topic(item.topic(), item.exists(), lastQuery, similar));
+    /** Collecting a list reads all topics, so concurrent requests share it, and further pages reuse it. */
+    private CompletableFuture<Listing> listing(String client, boolean isFurtherPage) {
+        if (shared != null
+                && shared.client().equals(client)
+                && !shared.listing().isCompletedExceptionally()) {
+            CompletableFuture<Listing> latest = shared.listing();
+            if (!latest.isDone()
+                    || (isFurtherPage && usage.isRecent(latest.join().completedAt()))) {
+                return latest;
+            }
         }
-        return items;
+        CompletableFuture<Listing> listing =
+                usage.withTopicsOf(client, topics -> new Listing(topics, findSimilar(topics), clock.instant()));
+        shared = new Shared(client, listing);
+        return listing;
+    }
+
+    private Map<String, List<String>> findSimilar(ClientTopics topics) {
+        List<String> unknown = topics.items().stream()
+                .filter(item -> !item.exists() && !item.removed())
+                .limit(SEARCHES_MAX)
+                .map(QueriedTopics.Topic::topic)
+                .toList();
+        List<String> existing = unknown.isEmpty() ? List.of() : routes.allTopicList();
+        return unknown.stream().collect(Collectors.toMap(name -> name, name -> SimilarTopics.find(existing, name)));
+    }
+
+    private static Topic describe(QueriedTopics.Topic item, Listing listing) {
+        return new Topic(
+                item.topic(),
+                item.exists(),
+                item.removed(),
+                listing.topics().at().minusMillis(item.ageMillis()).truncatedTo(ChronoUnit.SECONDS),
+                Optional.ofNullable(listing.similar().get(item.topic())));
     }
 }

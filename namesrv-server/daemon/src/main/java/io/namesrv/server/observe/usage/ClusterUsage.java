@@ -98,9 +98,9 @@ public final class ClusterUsage {
 
     private record PagedClients(String topic, Clients clients, Instant at) {}
 
-    public ClusterUsage(TopicUsage usage, NameServerList served, PeerDirectory peers, Clock clock) {
+    public ClusterUsage(UsageProcessor local, NameServerList served, PeerDirectory peers, Clock clock) {
         this.clock = clock;
-        this.local = new UsageProcessor(usage);
+        this.local = local;
         this.served = served;
         this.peers = peers;
         threads.allowCoreThreadTimeOut(true);
@@ -136,7 +136,8 @@ public final class ClusterUsage {
         });
     }
 
-    private boolean isRecent(Instant time) {
+    /** Returns whether the further pages of a list may reuse a result from this time. */
+    public boolean isRecent(Instant time) {
         return Duration.between(time, clock.instant()).abs().compareTo(REUSE_MAX) < 0;
     }
 
@@ -164,19 +165,24 @@ public final class ClusterUsage {
                 coverage);
     }
 
-    /**
-     * Collects the topics of a connection or a host, and applies {@code converter} on a thread that may read all topics.
-     */
+    /** Collects the topics of a connection or a host, and applies {@code converter} on a thread that may read all topics. */
     public <T> CompletableFuture<T> withTopicsOf(String client, Function<ClientTopics, T> converter) {
-        RemotingCommand request = PeerQuery.TOPICS_OF_CLIENT.request().withExtField(UsageProcessor.CLIENT, client);
-        return CompletableFuture.supplyAsync(() -> converter.apply(collectTopicsOfClient(request)), threads);
+        return CompletableFuture.supplyAsync(() -> converter.apply(collectTopicsOfClient(client)), threads);
     }
 
-    private ClientTopics collectTopicsOfClient(RemotingCommand request) {
+    private ClientTopics collectTopicsOfClient(String client) {
+        RemotingCommand request = PeerQuery.TOPICS_OF_CLIENT.request().withExtField(UsageProcessor.CLIENT, client);
         Instant start = clock.instant();
+        // The topics of this server need no encoding, which would take most of the time and memory.
+        QueriedTopics own = local.topicsOf(client);
         List<QueriedTopics> parts = new ArrayList<>();
         Coverage coverage = collect(
-                request, (server, body) -> parts.add(RecordJson.read(RecordJson.decode(body), QueriedTopics.class)));
+                request,
+                local.response(new byte[0], own),
+                (server, body) -> parts.add(
+                        server.equals(ownAddress())
+                                ? own
+                                : RecordJson.read(RecordJson.decode(body), QueriedTopics.class)));
         Map<String, QueriedTopics.Topic> topics = new HashMap<>();
         parts.forEach(
                 part -> part.items().forEach(item -> topics.merge(item.topic(), item, QueriedTopics.Topic::orLater)));
@@ -210,8 +216,16 @@ public final class ClusterUsage {
 
     /** Sends a request to all servers, and passes the address and the response body of each covered server on. */
     private Coverage collect(RemotingCommand request, BiConsumer<String, byte[]> reader) {
+        try {
+            return collect(request, local.respond(request.fields()), reader);
+        } catch (RemotingCommandException e) {
+            throw new CompletionException(e);
+        }
+    }
+
+    private Coverage collect(RemotingCommand request, RemotingCommand ownResponse, BiConsumer<String, byte[]> reader) {
         Instant start = clock.instant();
-        Map<String, CompletableFuture<RemotingCommand>> responses = queryAll(request);
+        Map<String, CompletableFuture<RemotingCommand>> responses = queryAll(request, ownResponse);
         List<Server> servers = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         responses.forEach((address, pending) -> {
@@ -235,16 +249,14 @@ public final class ClusterUsage {
         return new Coverage(servers.stream().allMatch(server -> server.reason().isEmpty()), servers);
     }
 
+    private String ownAddress() {
+        return peers.ownName().orElse(peers.localAddress());
+    }
+
     /** Returns the responses by address. */
-    private Map<String, CompletableFuture<RemotingCommand>> queryAll(RemotingCommand request) {
+    private Map<String, CompletableFuture<RemotingCommand>> queryAll(RemotingCommand request, RemotingCommand ownResponse) {
         Map<String, CompletableFuture<RemotingCommand>> responses = new LinkedHashMap<>();
-        try {
-            responses.put(
-                    peers.ownName().orElse(peers.localAddress()),
-                    CompletableFuture.completedFuture(local.respond(request.fields())));
-        } catch (RemotingCommandException e) {
-            throw new CompletionException(e);
-        }
+        responses.put(ownAddress(), CompletableFuture.completedFuture(ownResponse));
         // Clients use each server of the served list, even if it is no peer.
         Set<String> others = new LinkedHashSet<>(
                 peers.current().stream().map(PeerView::address).toList());
@@ -274,6 +286,8 @@ public final class ClusterUsage {
         Optional<String> reason = Optional.empty();
         if (observedMillis < OBSERVED_MIN.toMillis()) {
             reason = Optional.of("started less than 2 minutes ago");
+        } else if (fields.has(UsageProcessor.OMITTED)) {
+            reason = Optional.of("cannot name " + fields.requiredLong(UsageProcessor.OMITTED) + " of the queried topics");
         } else if (!fields.bool(UsageProcessor.COMPLETE)) {
             reason = Optional.of("has not recorded all queries");
         }

@@ -8,6 +8,7 @@ import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.QueriedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
+import io.namesrv.server.route.change.RemovedTopics;
 import java.util.List;
 
 /**
@@ -24,6 +25,9 @@ public final class UsageProcessor {
     static final String OBSERVED_MILLIS = "observedMillis";
     static final String COMPLETE = "complete";
 
+    /** The number of recorded topics that a response lacks. */
+    static final String OMITTED = "omitted";
+
     /** The number of clients that fit into a response. */
     private static final int CLIENTS_MAX = 100_000;
 
@@ -33,9 +37,11 @@ public final class UsageProcessor {
     record Rows(List<TopicUsage.Client> items, int total, int oneOff, int tools) {}
 
     private final TopicUsage usage;
+    private final RemovedTopics removals;
 
-    public UsageProcessor(TopicUsage usage) {
+    public UsageProcessor(TopicUsage usage, RemovedTopics removals) {
         this.usage = usage;
+        this.removals = removals;
     }
 
     public RemotingCommand respond(ExtFields fields) throws RemotingCommandException {
@@ -44,8 +50,8 @@ public final class UsageProcessor {
             return response(asked.encode(), asked.isComplete());
         }
         if (fields.required(FIELD).equals(PeerQuery.TOPICS_OF_CLIENT.value())) {
-            QueriedTopics topics = usage.topicsOf(fields.required(CLIENT)).limit(TOPICS_MAX);
-            return response(RecordJson.encode(topics), topics.complete());
+            QueriedTopics topics = topicsOf(fields.required(CLIENT)).limit(TOPICS_MAX);
+            return response(RecordJson.encode(topics), topics);
         }
         TopicUsage.Clients clients = usage.clients(fields.required(TOPIC));
         List<TopicUsage.Client> rows = clients.items().stream()
@@ -59,6 +65,16 @@ public final class UsageProcessor {
     /** Returns a denial with the ID of the records, so that a server recognizes that it has queried its own address. */
     public RemotingCommand deny(RemotingCommandException cause) {
         return RemotingCommand.error(cause.code(), cause.remark()).withExtField(FIELD, usage.id());
+    }
+
+    QueriedTopics topicsOf(String client) {
+        return usage.topicsOf(client, removals);
+    }
+
+    /** Returns a response whose fields say how complete the topics are. */
+    RemotingCommand response(byte[] body, QueriedTopics topics) {
+        RemotingCommand response = response(body, topics.complete() && topics.omitted() == 0);
+        return topics.omitted() > 0 ? response.withExtField(OMITTED, Integer.toString(topics.omitted())) : response;
     }
 
     private RemotingCommand response(byte[] body, boolean complete) {

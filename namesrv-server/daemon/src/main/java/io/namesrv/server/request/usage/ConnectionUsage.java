@@ -96,6 +96,9 @@ final class ConnectionUsage {
     private volatile boolean droppedTopics;
     private boolean droppedMisses;
 
+    /** Whether a dropped miss was the only record of its name. */
+    private boolean droppedNames;
+
     ConnectionUsage(Connection connection, AtomicLong budget) {
         this.connection = connection;
         this.budget = budget;
@@ -173,9 +176,20 @@ final class ConnectionUsage {
         if (misses.size() < MISSING_MAX && resize(miss.bytes())) {
             misses.add(miss);
         } else if (oldest >= 0 && resize(miss.bytes() - misses.get(oldest).bytes())) {
-            droppedMisses |= misses.set(oldest, miss).isCurrent(nowMillis);
+            drop(misses.set(oldest, miss), now, nowMillis);
         } else {
-            droppedMisses = true;
+            drop(miss, now, nowMillis);
+        }
+    }
+
+    /** A topic that has lost its route still has its entry, so a large outage does not make the records incomplete. */
+    private void drop(Misses dropped, int now, long nowMillis) {
+        int queriedAt = now - (int) ((nowMillis - dropped.last()) / 1000);
+        long query = QueryTable.entry(QueryTable.key(dropped.topic()), queriedAt);
+        droppedMisses |= dropped.isCurrent(nowMillis);
+        if (!topics.touch(query) && !droppedNames && dropped.isCurrent(nowMillis)) {
+            applyBatch();
+            droppedNames = !topics.touch(query);
         }
     }
 
@@ -285,7 +299,7 @@ final class ConnectionUsage {
 
     /** Returns whether a limit has prevented the recording of any query. */
     synchronized boolean hasDroppedQueries() {
-        return droppedTopics || droppedMisses;
+        return droppedTopics || droppedNames;
     }
 
     synchronized boolean isClosed() {

@@ -14,6 +14,7 @@ import io.namesrv.remoting.protocol.RocketMQVersion;
 import io.namesrv.server.request.usage.ConnectionUsage.Identity;
 import io.namesrv.server.request.usage.ConnectionUsage.Misses;
 import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.change.RemovedTopics;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -339,7 +340,7 @@ public final class TopicUsage implements ConnectionListener {
      *
      * @param client the address of a connection, or of a host for all its connections
      */
-    public QueriedTopics topicsOf(String client) {
+    public QueriedTopics topicsOf(String client, RemovedTopics removals) {
         String address = HostPort.canonical(client);
         String host = HostPort.canonicalHost(client);
         List<ConnectionUsage> own = connections.stream()
@@ -349,7 +350,7 @@ public final class TopicUsage implements ConnectionListener {
                             && (user.address().equals(address) || user.host().equals(host));
                 })
                 .toList();
-        return QueriedTopics.of(own, routes, now, clock.millis());
+        return QueriedTopics.of(own, routes, removals, now, clock.millis());
     }
 
     private OptionalLong ageMillis(ConnectionUsage usage, String topic, long key) {

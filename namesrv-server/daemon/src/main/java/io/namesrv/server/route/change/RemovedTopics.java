@@ -452,6 +452,18 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         return latest.values().stream().map(this::withCurrentReason).toList();
     }
 
+    /** Returns the topics of all removals that are remembered. They can have other groups, or can have returned. */
+    public Set<String> names() {
+        Set<String> names;
+        List<GroupRemoval> removals;
+        synchronized (this) {
+            names = new HashSet<>(rows.keySet());
+            removals = List.copyOf(groupRemovals);
+        }
+        removals.forEach(removal -> names.addAll(removal.rows.topics()));
+        return names;
+    }
+
     /** Returns when operators deleted the topics that a group has not registered again. */
     public Map<String, Instant> deleted(String group) {
         Map<String, Instant> deleted = new HashMap<>();

@@ -234,6 +234,7 @@ export const CHINESE_DETAILS = {
   '{} already exists': '{0} 已存在',
   "does not support this query (Apache's server or an earlier release)": '不支持此查询（Apache NameServer 或旧版本）',
   'has not recorded all queries': '未记录全部查询',
+  'cannot name {} of the queried topics': '无法列出 {0} 个被查询主题的名称',
   'the name server is starting or stopping': '本节点正在启动或停止',
   'the name server is stopping': '本节点正在停止',
   '{} analyses are already waiting': '已有 {0} 项分析在等待',

@@ -2,10 +2,11 @@ import {badge, clientLink, count, h, hint, hostOf, list, table, time, topicLink}
 import {t} from './language.js';
 import {coverage, PEER_SECONDS} from './usage.js';
 
-const topicState = ({exists, similar}) =>
-  exists
-    ? badge('ok', t`Exists`)
-    : [badge('error', t`Missing`), similar?.length > 0 && [' ', t`Similar topics: `, list(similar.map(topicLink))]];
+function topicState({exists, removed, similar}) {
+  if (exists) return badge('ok', t`Exists`);
+  if (removed) return badge('error', t`Route lost`);
+  return [badge('error', t`Missing`), similar?.length > 0 && [' ', t`Similar topics: `, list(similar.map(topicLink))]];
+}
 
 const topicTable = topics =>
   table(t`Topics`, topics, item => item.topic, [
@@ -20,13 +21,12 @@ export function client(page) {
   const host = hostOf(address);
   const path = () => `clients/${encodeURIComponent(address)}/topics?${page.listQuery()}`;
   page.show({topics: {path, seconds: PEER_SECONDS}}, ({topics}) => {
-    const {items, total, connections, closed, complete} = topics;
-    const empty = complete ? t`This client has queried no topic.` : t`No query of this client is known.`;
+    const {items, total, connections, closed} = topics;
     return [
       t`Client ${address}`,
       connections > 0 &&
         h.p(t`Topics queried by ${count(connections, 'connection')}`, closed > 0 && t`, of which ${closed} closed`),
-      page.withPager(total > 0 ? topicTable(items) : h.p(empty), total),
+      page.withPager(total > 0 ? topicTable(items) : h.p(t`No query of this client is known.`), total),
       host !== address && h.p(t`All connections of this host: ${clientLink(host)}`),
       coverage(topics, t`The client may have queried more topics.`),
       hint(t`A closed connection is listed for up to 10 minutes. Queries of brokers and admin tools are not recorded.`),

@@ -19,11 +19,15 @@ import io.namesrv.server.support.TestDaemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -145,6 +149,46 @@ class ClusterUsageTest {
         connections.get(0).requestAll(List.of(Request.route("t3a"), Request.route("t4a")));
 
         assertThat(column(run("clients --topics-of 127.0.0.1"), 3)).containsExactly("-", "t2a");
+    }
+
+    @Test
+    void topics_that_have_lost_their_route_come_first_whether_or_not_the_client_has_noticed() throws Exception {
+        start();
+        observeTwoMinutes();
+        List<String> lost = IntStream.range(100, 200).mapToObj(i -> "z" + i).toList();
+        TestBroker broker =
+                TestBroker.numbered(2).topics(lost.stream().map(Topic::new).toArray(Topic[]::new));
+        daemon.register(broker);
+        query(daemon, "orders");
+        DaemonConnection client = connections.get(0);
+        client.requestAll(lost.stream().map(Request::route).toList());
+        daemon.request(broker.unregister());
+        daemon.awaitGroupRemoved("b2");
+        client.requestAll(lost.subList(0, 50).stream().map(Request::route).toList());
+        client.request(Request.route("typo"));
+
+        CommandResult result = run("clients --topics-of 127.0.0.1");
+
+        assertThat(column(result, 0))
+                .isEqualTo(Stream.concat(lost.stream(), Stream.of("typo", "orders"))
+                        .toList());
+        assertThat(result.err()).doesNotContain("incomplete", "has not recorded", "cannot name");
+    }
+
+    @Test
+    void further_pages_of_the_topics_of_a_host_continue_the_first_page() throws Exception {
+        daemon.with(Clock.fixed(Instant.now(), ZoneOffset.UTC));
+        start();
+        Http http = new Http(daemon.controller().adminPort());
+        String path = "/api/v1/clients/127.0.0.1/topics?limit=1";
+        query(daemon, "orders");
+        query(daemon, "payments");
+        assertThat(http.json(path).getIntValue("total")).isEqualTo(2);
+
+        query(daemon, "idle");
+
+        assertThat(http.json(path + "&cursor=1").getIntValue("total")).isEqualTo(2);
+        assertThat(http.json(path).getIntValue("total")).isEqualTo(3);
     }
 
     @Test
