@@ -80,6 +80,10 @@ public final class ReloadingSslContexts {
         return current;
     }
 
+    public TlsOptions options() {
+        return options;
+    }
+
     public TlsMode mode() {
         return options.mode();
     }

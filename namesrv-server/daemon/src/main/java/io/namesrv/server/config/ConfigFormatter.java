@@ -1,6 +1,7 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,6 +57,7 @@ public final class ConfigFormatter {
      * @param defaultValue the default, of the same type
      * @param source the source of the value, such as {@code environment NAMESRV_CONF_LISTEN_PORT}
      * @param mutable whether the setting can change at run time
+     * @param effective the value in effect, which differs if the server derives it from its machine
      */
     public record SettingInfo(
             String key,
@@ -63,7 +65,14 @@ public final class ConfigFormatter {
             @RecordJson.Name("default") Object defaultValue,
             String source,
             boolean mutable,
-            String doc) {
+            String doc,
+            Object effective,
+            Phrase sourcePhrase) {
+        /** Returns a copy with another value in effect. */
+        public SettingInfo withEffective(Object other) {
+            return new SettingInfo(key, value, defaultValue, source, mutable, doc, other, sourcePhrase);
+        }
+
         /** Returns whether the operator has set a value that differs from the default. */
         public boolean isChanged() {
             return !source.equals("default") && !value.equals(defaultValue);
@@ -82,8 +91,9 @@ public final class ConfigFormatter {
         Object defaultValue = value instanceof Number && !config.isSet(key)
                 ? value
                 : key.type().toJsonValue(key.defaultText());
+        Phrase source = setting.source().phrase();
         return new SettingInfo(
-                key.name(), value, defaultValue, setting.source().toString(), key.isUpdatable(), key.doc());
+                key.name(), value, defaultValue, source.text(), key.isUpdatable(), key.doc(), value, source);
     }
 
     /**

@@ -187,8 +187,7 @@ public final class ConfigLoader {
             Path usual = parse(ConfigKeys.ROCKETMQ_HOME).value().resolve(NamesrvConfig.ACCOUNTS_FILE);
             findDefault(NamesrvConfig.ACCOUNTS_FILE)
                     .filter(file -> !file.equals(usual))
-                    .ifPresent(file -> files.put(
-                            ConfigKeys.ACL_FILE, file.toString(), new ConfigSource(Kind.DERIVED, "the installation")));
+                    .ifPresent(file -> files.put(ConfigKeys.ACL_FILE, file.toString(), ConfigSource.INSTALLATION));
         }
         warnIfIgnored("conf/tools.yml");
     }

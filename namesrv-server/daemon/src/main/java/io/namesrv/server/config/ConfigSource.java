@@ -1,5 +1,6 @@
 package io.namesrv.server.config;
 
+import io.namesrv.server.json.Phrase;
 import java.nio.file.Path;
 
 /**
@@ -17,24 +18,25 @@ record ConfigSource(Kind kind, String place, int line) {
     /** The types of sources, highest priority first. */
     enum Kind {
         /** The setting was changed at run time (request code 318) since the server started. */
-        RUN_TIME("changed at run time"),
-        SYSTEM_PROPERTY("system property"),
-        ENVIRONMENT("environment"),
+        RUN_TIME(Phrase.of("changed at run time")),
+        SYSTEM_PROPERTY(Phrase.of("system property")),
+        ENVIRONMENT(Phrase.of("environment")),
         /** The value was set with the option {@code -c}. Only {@code configStorePath} can have this source. */
-        COMMAND_LINE("command line"),
+        COMMAND_LINE(Phrase.of("command line")),
         /**
          * The setting was changed at run time before the server was last restarted. The value was saved in the file
          * {@code configStorePath}.
          */
-        SAVED("saved change in"),
-        FILE("file"),
+        SAVED(Phrase.of("saved change in")),
+        FILE(Phrase.of("file")),
         /** The value is derived from another setting in the file. */
-        DERIVED("derived from"),
-        DEFAULT("default");
+        DERIVED(Phrase.of("derived from")),
+        DEFAULT(Phrase.of("default"));
 
-        private final String label;
+        @SuppressWarnings("ImmutableEnumChecker") // a phrase is immutable
+        private final Phrase label;
 
-        Kind(String label) {
+        Kind(Phrase label) {
             this.label = label;
         }
     }
@@ -45,6 +47,7 @@ record ConfigSource(Kind kind, String place, int line) {
 
     static final ConfigSource DEFAULT = new ConfigSource(Kind.DEFAULT, "");
     static final ConfigSource RUN_TIME = new ConfigSource(Kind.RUN_TIME, "");
+    static final ConfigSource INSTALLATION = new ConfigSource(Kind.DERIVED, "the installation");
 
     static ConfigSource file(Path file) {
         return new ConfigSource(Kind.FILE, file.toString());
@@ -72,6 +75,13 @@ record ConfigSource(Kind kind, String place, int line) {
     /** Returns a description for lists of settings, such as {@code environment NAMESRV_CONF_LISTEN_PORT}. */
     @Override
     public String toString() {
-        return place.isEmpty() ? kind.label : kind.label + " " + place;
+        return phrase().text();
+    }
+
+    Phrase phrase() {
+        if (equals(INSTALLATION)) {
+            return Phrase.of("derived from the installation");
+        }
+        return place.isEmpty() ? kind.label : Phrase.of("{} {}", kind.label, place);
     }
 }

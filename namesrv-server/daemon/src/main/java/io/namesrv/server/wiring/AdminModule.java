@@ -26,6 +26,7 @@ import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.config.LoadedConfig;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.EventLog;
@@ -62,6 +63,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Creates the components that serve operators: status, checks, metrics, and the admin server with its endpoints. */
@@ -126,7 +128,7 @@ public final class AdminModule {
         adminService = new AdminService(loaded, context.readinessState()::port, context.eventLog(), context.metrics());
         registerMetrics(tableStats);
         adminService.metricsRouter().ifPresent(this::addCommonEndpoints);
-        adminService.adminRouter().ifPresent(this::addAllEndpoints);
+        adminService.adminRouter().ifPresent(router -> addAllEndpoints(router, tls));
     }
 
     private ClusterSources sources(PeerDirectory peers, ReloadingSslContexts tls) {
@@ -218,7 +220,14 @@ public final class AdminModule {
         new NameServerAddressEndpoint(nameServers).addTo(router);
     }
 
-    private void addAllEndpoints(Router router) {
+    private Map<String, Object> valuesInEffect() {
+        return Map.of(
+                ConfigKeys.LISTEN_PORT.name(), context.readinessState().port(),
+                ConfigKeys.SERVER_SELECTOR_THREADS.name(), RemotingSettings.of(context.config(), null).selectorThreads(),
+                LimitKeys.CONNECTIONS_MAX.name(), remoting.server().capacity().connections());
+    }
+
+    private void addAllEndpoints(Router router, ReloadingSslContexts tls) {
         RouteInfoManager routes = state.routes();
         KVConfigManager kvConfig = state.kvConfig();
         RouteQueryService queries = routeModule.queryService();
@@ -247,7 +256,7 @@ public final class AdminModule {
                 .addTo(router);
         new ActionEndpoints(remoting.operations(), routeModule.removals(), routeModule.repair()).addTo(router);
 
-        new ConfigEndpoints(config, kvConfig).addTo(router);
+        new ConfigEndpoints(config, tls.options(), this::valuesInEffect, kvConfig).addTo(router);
 
         new InspectionEndpoints(inspector, sources, config, context.wallClock()).addTo(router);
         new CheckEndpoints(inspector).addTo(router);

@@ -2,8 +2,10 @@ package io.namesrv.server.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.config.TlsSettings;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CheckDescription;
@@ -99,10 +101,9 @@ class ConsoleTextsTest {
     }
 
     @Test
-    void every_description_and_source_of_a_setting_has_a_translation() throws IOException {
-        String sources = Files.readString(Path.of("src/main/java/io/namesrv/server/config/ConfigSource.java"));
+    void every_description_of_a_setting_has_a_translation() throws IOException {
         Set<String> texts = new HashSet<>();
-        find("\\b[A-Z_]+\\(" + JAVA_STRING, sources).forEach(texts::add);
+        TlsSettings.of(TlsOptions.DEFAULT).forEach(setting -> texts.add(setting.doc()));
         TestConfig.settings().forEach(setting -> texts.add(setting.doc()));
 
         assertThat(translations(SETTINGS).keySet()).containsExactlyInAnyOrderElementsOf(texts);

@@ -59,6 +59,17 @@ export const CHINESE_API = {
     '{0}；不对队列排序的生产者（如 Go 客户端）会把顺序消息的键发往其他 Broker；这些名称在 Apache NameServer 上的顺序取决于注册时间或 JDK，因此无法通过配置保持一致',
   '{}; some clients select the broker of an ordered message by its position, see the setting routeOrder':
     '{0}；部分客户端按位置为顺序消息选择 Broker，参见配置项 routeOrder',
+  // the sources of settings
+  'changed at run time': '运行时修改',
+  'system property': '系统属性',
+  'system property or tls.config.file': '系统属性或 tls.config.file',
+  'environment': '环境变量',
+  'command line': '命令行',
+  'saved change in': '已保存的修改',
+  'file': '文件',
+  'derived from': '推导得出',
+  'derived from the installation': '由安装目录推导得出',
+  'default': '默认值',
   // errors
   'Last-Event-ID: expected the number of an event': 'Last-Event-ID 应为事件的序号',
   'authentication required': '需要身份验证',

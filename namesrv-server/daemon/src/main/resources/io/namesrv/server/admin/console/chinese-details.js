@@ -4,7 +4,6 @@ export const CHINESE_DETAILS = {
   // values
   '{} more topics': '另外 {0} 个主题',
   'clients of {}': '{0} 的客户端',
-  'the installation': '安装目录',
   '{}, and {} others': '{0}，另有 {1} 次',
   'peer {}': '节点 {0}',
   '{} drains': '{0} 个摘流状态',

@@ -1,4 +1,4 @@
-// The Chinese versions of the descriptions and sources of the settings, by English text.
+// The Chinese versions of the descriptions of the settings, by English text.
 export const CHINESE_SETTINGS = {
   'Installation directory. The default is the system property rocketmq.home.dir, else the environment variable ROCKETMQ_HOME. If the directory is not set in any of these ways, the server does not start.':
     '安装目录。默认取系统属性 rocketmq.home.dir，其次取环境变量 ROCKETMQ_HOME。如果都未设置，节点不会启动。',
@@ -234,16 +234,6 @@ export const CHINESE_SETTINGS = {
   'No effect: queries to peers have a fixed limit. serverOnewaySemaphoreValue limits notifications.':
     '不起作用：发往其他节点的查询有固定的上限。通知由 serverOnewaySemaphoreValue 限制。',
   'No effect: epoll is always used if the system supports it.': '不起作用：只要系统支持，就始终使用 epoll。',
-};
-
-/** The kinds of sources. A name can follow, such as that of a file. */
-export const CHINESE_SOURCES = {
-  'changed at run time': '运行时修改',
-  'system property': '系统属性',
-  'environment': '环境变量',
-  'command line': '命令行',
-  'saved change in': '已保存的修改',
-  'file': '文件',
-  'derived from': '推导自',
-  'default': '默认值',
+  'A TLS setting; see docs/security.md.': 'TLS 配置项，参见 docs/zh-CN/security.md。',
+  'No effect, because tls.test.mode.enable is true.': '不起作用，因为 tls.test.mode.enable 为 true。',
 };

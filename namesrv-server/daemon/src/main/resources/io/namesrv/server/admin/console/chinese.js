@@ -450,7 +450,8 @@ export const CHINESE = {
 
   // configuration
   'empty': '空',
-  'Changed': '已修改',
+  'Not default': '非默认值',
+  'derived from {}': '由 {0} 推导得出',
   'Settings': '配置项',
   'Key': '配置项',
   'Value': '当前值',

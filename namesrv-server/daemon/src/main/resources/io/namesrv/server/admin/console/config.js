@@ -1,8 +1,13 @@
 import {getAll} from './api.js';
-import {badge, cellsOf, code, h, nameText, table, toggle} from './dom.js';
-import {settingSource, t, translate} from './language.js';
+import {badge, cellsOf, code, h, nameText, phrase, table, toggle} from './dom.js';
+import {t, translate} from './language.js';
 
 const value = stored => (stored === '' ? h.span({class: 'muted'}, t`empty`) : code(String(stored)));
+
+const valueInEffect = setting => [
+  value(setting.effective),
+  setting.effective !== setting.value && h.div({class: 'muted'}, t`derived from ${value(setting.value)}`),
+];
 
 const description = ({doc, mutable}) => [
   translate(doc) ?? doc,
@@ -11,26 +16,27 @@ const description = ({doc, mutable}) => [
 
 const COLUMNS = [
   [t`Key`, setting => nameText(setting.key), 'key'],
-  [t`Value`, setting => value(setting.value), 'value'],
-  [t`Source`, setting => settingSource(setting.source), 'value'],
+  [t`Value`, valueInEffect, 'value'],
+  [t`Source`, setting => phrase(setting.sourcePhrase), 'value'],
   [t`Default`, setting => value(setting.default), 'value'],
   [t`Description`, description, 'prose'],
 ];
 
 export function config(page) {
   page.show({settings: {path: () => 'config?', read: getAll}}, ({settings: {items}}) => {
-    const all = page.query.has('all');
-    const filter = page.param('q');
-    const changed = items.filter(setting => setting.source !== 'default' && setting.value !== setting.default);
-    const shown = page.matching(all || filter ? items : changed, cellsOf(COLUMNS));
+    // A search covers all settings, unless the user has chosen otherwise.
+    const all = page.query.has('all') ? page.param('all') !== 'no' : page.param('q') !== '';
+    const found = page.matching(items, cellsOf(COLUMNS));
+    const changed = found.filter(setting => setting.source !== 'default' && setting.value !== setting.default);
+    const shown = all ? found : changed;
     const options = [
-      [false, t`Changed`, changed.length],
-      [true, t`All`, items.length],
+      [false, t`Not default`, changed.length],
+      [true, t`All`, found.length],
     ];
-    const empty = filter ? t`No matching settings.` : t`All settings have their default values.`;
+    const empty = page.param('q') ? t`No matching settings.` : t`All settings have their default values.`;
     return [
       t`Configuration`,
-      page.filters(toggle(all, options, selected => page.setQuery({all: selected && 'yes'}))),
+      page.filters(toggle(all, options, selected => page.setQuery({all: selected ? 'yes' : 'no'}))),
       shown.length > 0 ? table(t`Settings`, shown, setting => setting.key, COLUMNS) : h.p(empty),
     ];
   });

@@ -3,17 +3,16 @@ import {CHINESE} from './chinese.js';
 import {CHINESE_API} from './chinese-api.js';
 import {CHINESE_DETAILS} from './chinese-details.js';
 import {CHINESE_DIAGNOSES} from './chinese-diagnoses.js';
-import {CHINESE_SETTINGS, CHINESE_SOURCES} from './chinese-settings.js';
+import {CHINESE_SETTINGS} from './chinese-settings.js';
 import {store, stored} from './storage.js';
 
 const LANGUAGES = [
-  {tag: 'en', name: 'English', texts: {}, details: {}, sources: {}},
+  {tag: 'en', name: 'English', texts: {}, details: {}},
   {
     tag: 'zh-CN',
     name: '中文',
     texts: {...CHINESE, ...CHINESE_API, ...CHINESE_DIAGNOSES, ...CHINESE_SETTINGS},
     details: CHINESE_DETAILS,
-    sources: CHINESE_SOURCES,
   },
 ];
 
@@ -83,12 +82,6 @@ const isLiteral = text => !text.includes(' ') || text.startsWith('"');
 
 /** Translates a value within a text. */
 export const clause = text => (isLiteral(text) ? text : detail(text));
-
-/** Translates where the value of a setting comes from. The kind of the source precedes a name, such as that of a file. */
-export function settingSource(text) {
-  const kind = Object.keys(language.sources).find(key => `${text} `.startsWith(`${key} `));
-  return kind ? `${language.sources[kind]} ${clause(text.slice(kind.length + 1))}` : text;
-}
 
 /** The template tag for visible texts. Returns a string, or a list of children if a value is an element. */
 export const t = (strings, ...values) =>

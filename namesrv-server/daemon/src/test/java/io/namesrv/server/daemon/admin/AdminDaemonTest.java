@@ -11,6 +11,8 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.fastjson2.JSONArray;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -18,6 +20,7 @@ import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -260,6 +263,27 @@ class AdminDaemonTest {
                         http.json("/api/v1/status").getJSONObject("memory").getLong("gcCount"))
                 .isNotNegative());
         assertThat(http.json("/api/v1/snapshot").getBooleanValue("enabled")).isFalse();
+    }
+
+    @Test
+    void settings_show_the_values_in_effect_including_those_of_tls() throws Exception {
+        TlsOptions.Identity server =
+                new TlsOptions.Identity(Optional.empty(), "very secret", Optional.empty(), false, Optional.empty());
+        daemon.with("serverSelectorThreads", 0)
+                .with(new TlsOptions(
+                        TlsMode.DISABLED, true, TlsOptions.ClientAuth.NONE, server, false, TlsOptions.Identity.NONE))
+                .restart();
+
+        assertThat(http.json("/api/v1/config/serverSelectorThreads"))
+                .containsEntry("value", 0)
+                .containsEntry("effective", 2 * Runtime.getRuntime().availableProcessors());
+        assertThat(http.json("/api/v1/config/listenPort")).containsEntry("effective", daemon.port());
+        assertThat(http.json("/api/v1/config/tls.server.mode"))
+                .containsEntry("effective", "disabled")
+                .containsEntry("default", "permissive");
+        assertThat(http.get("/api/v1/config?q=keyPassword").body())
+                .contains("\"key\":\"tls.server.keyPassword\",\"value\":\"***\"")
+                .doesNotContain("very secret");
     }
 
     @Test
