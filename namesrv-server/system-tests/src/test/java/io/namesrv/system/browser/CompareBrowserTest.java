@@ -4,12 +4,14 @@ import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestDaemon;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -83,5 +85,51 @@ class CompareBrowserTest {
         browser.click(".differences a");
 
         browser.awaitText("mqadmin updateKvConfig ", " -s n -k k -v " + value);
+    }
+
+    @Test
+    void peer_that_stops_between_two_comparisons_is_not_shown_as_ok() throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        browser.open("#/compare");
+        browser.awaitHeading("No differences");
+        browser.script("""
+                const send = fetch, latest = send('api/v1/compare').then(response => response.text());
+                window.fetch = async (path, options) =>
+                  path.endsWith('compare') ? new Response(await latest) : send(path, options);
+                return latest;
+                """);
+
+        peer.stop();
+
+        browser.awaitHeading("Not all name servers respond");
+        assertThat(browser.text("tr[data-key$=':" + PEER_PORT + "']")).contains("No response since");
+    }
+
+    @Test
+    void long_values_are_shown_where_they_differ() throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        peer.request(Request.putKey("n", "k", "x".repeat(500) + "left"));
+        daemon.request(Request.putKey("n", "k", "x".repeat(500) + "right"));
+
+        browser.open("#/compare");
+
+        browser.awaitText("\"..." + "x".repeat(30) + "left\"", "\"..." + "x".repeat(30) + "right\"");
+        browser.go("#/check/peer_keys_differ");
+        browser.awaitText("has \"..." + "x".repeat(30) + "left\"");
+    }
+
+    @Test
+    void sticky_drain_leads_to_the_repair_of_drains() throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        for (TestDaemon server : List.of(daemon, peer)) {
+            server.register(master());
+            server.request(Request.putKey("n", "k", server.address()));
+        }
+        daemon.request(Request.putKey(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, "b1", "operator"));
+
+        browser.open("#/compare");
+
+        String link = "li[data-key*=" + KVConfigManager.NAMESPACE_WRITE_PERM_WIPED + "] a[href$=peer_drains_differ]";
+        Browser.eventually(() -> assertThat(browser.text(link)).isEqualTo("What to do"));
     }
 }

@@ -230,4 +230,40 @@ class LookUpBrowserTest {
 
         browser.awaitText("2 events", "are not in memory. Look for them in namesrv_events.log.");
     }
+
+    @Test
+    void queried_name_with_a_blank_at_its_end_is_not_taken_for_the_topic() throws Exception {
+        daemon.register(master());
+        daemon.connect().request(Request.route("t1 "));
+        browser.open("#/client/127.0.0.1");
+        browser.awaitText("t1\\u0020");
+
+        browser.click("td a");
+
+        browser.awaitHeading("t1\\u0020");
+        assertThat(browser.text(".verdict")).contains("Clients get no route");
+    }
+
+    @Test
+    void drained_group_that_has_stopped_is_not_called_lost() throws Exception {
+        daemon.register(master(), numbered(2));
+        daemon.request(Request.of(WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b2"));
+        daemon.request(numbered(2).unregister());
+
+        browser.open("#/brokers?q=b2");
+
+        browser.awaitText("Stopped while out of service");
+        assertThat(browser.text("tbody")).doesNotContain("Lost", "nregistered");
+    }
+
+    @Test
+    void search_for_settings_obeys_the_pressed_button() {
+        browser.open("#/config?q=serverSelectorThreads");
+        browser.awaitText("Number of threads");
+        assertThat(browser.text("[aria-pressed=true]")).startsWith("All");
+
+        browser.click("[aria-pressed=false]");
+
+        browser.awaitText("No matching settings.");
+    }
 }

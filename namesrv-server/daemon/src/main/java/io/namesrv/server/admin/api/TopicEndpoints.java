@@ -316,7 +316,7 @@ public final class TopicEndpoints {
         String name = UserText.strip(typed);
         boolean literal = name.equals(typed)
                 || sources.routes().topic(typed).isPresent()
-                || sources.usage().missingTopics(typed::equals).findAny().isPresent();
+                || sources.usage().missedNames().anyMatch(typed::equals);
         return literal ? typed : name;
     }
 

@@ -17,6 +17,7 @@ import io.namesrv.server.peer.compare.DifferenceKind;
 import io.namesrv.server.peer.compare.PartialTopics;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.compare.ServerSummary;
+import io.namesrv.server.peer.compare.ValueExcerpt;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.peer.repair.Disagreement;
 import io.namesrv.server.peer.repair.DisagreementFinder;
@@ -211,8 +212,9 @@ final class PeerChecks {
     private static Finding describeKey(
             String name, Disagreement setting, ComparisonResult comparison, Inspection inspection) {
         QualifiedKey key = setting.key();
+        List<String> all = setting.versions().stream().flatMap(version -> version.value().stream()).toList();
         List<Phrase> descriptions = setting.versions().stream()
-                .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version))
+                .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version, all))
                 .toList();
         Repair repair = inspection
                 .suggester()
@@ -220,9 +222,9 @@ final class PeerChecks {
         return new Finding(name, differs(name, descriptions)).repairedBy(repair);
     }
 
-    private static Phrase describeValue(String server, Disagreement.Version version) {
+    private static Phrase describeValue(String server, Disagreement.Version version, List<String> all) {
         return version.value()
-                .map(value -> Phrase.of("{} has {}", server, '"' + UntrustedText.sanitizeForLog(value) + '"'))
+                .map(value -> Phrase.of("{} has {}", server, '"' + ValueExcerpt.of(value, all, UntrustedText.LOG_MAX) + '"'))
                 .orElseGet(() -> Phrase.of("{} has no value", server));
     }
 

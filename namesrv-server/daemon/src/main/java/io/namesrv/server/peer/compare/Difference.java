@@ -55,8 +55,11 @@ public record Difference(
      */
     static Difference of(DifferenceKind kind, Object subject, Map<String, ?> valuesByServer) {
         Map<String, Phrase> sanitized = new LinkedHashMap<>();
-        valuesByServer.forEach((server, value) ->
-                sanitized.put(server, Phrase.literal(value).mapLiterals(UntrustedText::sanitizeForLog)));
+        List<String> all = valuesByServer.values().stream()
+                .flatMap(value -> Phrase.literal(value).literals())
+                .toList();
+        valuesByServer.forEach((server, value) -> sanitized.put(
+                server, Phrase.literal(value).mapLiterals(text -> ValueExcerpt.of(text, all, UntrustedText.LOG_MAX))));
         return new Difference(kind, sanitize(subject), sanitized, Optional.empty(), TruncatedNames.NONE);
     }
 

@@ -3,7 +3,6 @@ package io.namesrv.server.peer.compare;
 import static io.namesrv.core.kv.KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG;
 import static io.namesrv.core.kv.KVConfigManager.NAMESPACE_WRITE_PERM_WIPED;
 
-import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.KnownNamespaces;
 import java.util.ArrayList;
@@ -98,8 +97,11 @@ final class KVComparator {
         List<Difference> differences = new ArrayList<>();
         for (String key : keys) {
             if (tables.values().stream().map(table -> table.get(key)).distinct().count() > 1) {
+                List<String> all = tables.values().stream()
+                        .map(table -> table.getOrDefault(key, ""))
+                        .toList();
                 Map<String, Phrase> values = new LinkedHashMap<>();
-                tables.forEach((server, table) -> values.put(server, describeValue(table.get(key))));
+                tables.forEach((server, table) -> values.put(server, describeValue(table.get(key), all)));
                 differences.add(Difference.of(DifferenceKind.KV, namespace + "/" + key, values));
             }
         }
@@ -118,7 +120,7 @@ final class KVComparator {
      * Quotes a value. Long values are truncated and followed by a hash, so that different values have different
      * descriptions.
      */
-    private static Phrase describeValue(@Nullable String value) {
+    private static Phrase describeValue(@Nullable String value, List<String> all) {
         if (value == null) {
             return Difference.MISSING;
         }
@@ -126,7 +128,7 @@ final class KVComparator {
                 ? Phrase.literal('"' + value + '"')
                 : Phrase.of(
                         "{} ({} characters, hash {})",
-                        '"' + UntrustedText.sanitize(value, MAX_VALUE_LENGTH) + '"',
+                        '"' + ValueExcerpt.of(value, all, MAX_VALUE_LENGTH) + '"',
                         value.length(),
                         Integer.toHexString(value.hashCode()));
     }

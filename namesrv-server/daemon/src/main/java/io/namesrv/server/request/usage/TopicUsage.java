@@ -305,6 +305,14 @@ public final class TopicUsage implements ConnectionListener {
                                 topic.lastIndexOf('%') + 1, topic.length() - TopicKind.REPLY_SUFFIX.length())));
     }
 
+    /** Returns the names for which a recorded query has found no route, possibly only once. A name can repeat. */
+    public Stream<String> missedNames() {
+        return connections.stream()
+                .filter(usage -> usage.user() != null)
+                .flatMap(usage -> usage.allMisses().stream())
+                .map(Misses::topic);
+    }
+
     /** Returns the clients that have queried a topic and are connected, or were in the last ten minutes. */
     public Clients clients(String topic) {
         long key = QueryTable.key(topic);

@@ -1,4 +1,17 @@
-import {badge, button, duration, h, nameList, nameText, table, time, topicLink, url, withSize} from './dom.js';
+import {
+  badge,
+  button,
+  duration,
+  h,
+  nameList,
+  nameText,
+  table,
+  time,
+  topicLink,
+  url,
+  visibleName,
+  withSize,
+} from './dom.js';
 import {eventTable, folded} from './events.js';
 import {groupBadge, heartbeat, legend, roleAndId} from './heartbeat.js';
 import {t} from './language.js';
@@ -63,7 +76,7 @@ export function broker(page) {
     const isRegistered = group.members.length > 0;
     page.drawProblems = () => own && groupByCheck(own).filter(isAboutGroups).map(problemCard);
     return [
-      name,
+      visibleName(name),
       isRegistered
         ? h.p(t`Broker group in cluster `, nameText(group.cluster))
         : h.p(badge('warn', t`Not registered`), t` No broker of this group is registered.`),

@@ -29,7 +29,11 @@ const STATES = {
   provisional: [t`Provisional`, ({state}) => state === 'PROVISIONAL'],
 };
 
-const stateCell = ({tone, text, removal}) => [badge(tone, text), removal && [' ', h.small(detail(removal.text))]];
+/** The text of a regular unregistration would only repeat the state. */
+const stateCell = ({tone, text, removal}) => [
+  badge(tone, text),
+  removal && removal.reason !== 'unregistered' && [' ', h.small(detail(removal.text))],
+];
 
 const removedTime = removal => time(removal.lastSeen ?? removal.at);
 

@@ -1,19 +1,5 @@
 import {connection, get} from './api.js';
-import {
-  badge,
-  code,
-  count,
-  duration,
-  h,
-  hint,
-  nameList,
-  number,
-  okBadge,
-  phrase,
-  table,
-  topicLink,
-  url,
-} from './dom.js';
+import {badge, code, count, duration, h, hint, nameList, number, okBadge, phrase, table, time, topicLink, url} from './dom.js';
 import {detail, t} from './language.js';
 import {problems} from './problems.js';
 
@@ -26,9 +12,13 @@ const REPAIRS = {
   BROKER_CLUSTER: ['peer_brokers_differ'],
   TOPIC: ['peer_topics_differ'],
   PERM: ['peer_drains_differ'],
-  KV: ['peer_keys_differ', 'peer_drains_differ'],
+  KV: ['peer_keys_differ'],
+  DRAIN: ['peer_drains_differ'],
   SETTING: ['peer_settings_differ'],
 };
+
+/** Sticky drains are stored as key/value settings, but have their own repair. */
+const STICKY_DRAIN = /^(namespace )?WRITE_PERM_WIPED(\/|$)/;
 
 /** A server differs if it lacks an entry. If all servers have the entry, it differs unless most servers have its value. */
 function differs(server, {said}) {
@@ -39,7 +29,10 @@ function differs(server, {said}) {
   return agreeing === 1 || agreeing * 2 <= values.length;
 }
 
-function serverState({server, answers, failure, brokers}, differences) {
+/** `now` is the result of the latest poll of the server, which is much more frequent than a comparison. */
+function serverState({server, answers, failure, brokers}, {differences, at}, now) {
+  if (now?.responds === false) return [badge('warn', t`No response`), ' ', h.small(t`since ${time(now.since)}`)];
+  if (!answers && Date.parse(now?.since) > Date.parse(at)) return badge('muted', t`Responds again, not compared yet`);
   if (!answers) return badge('warn', failure ? detail(failure) : t`No response`);
   if (brokers === 0) return badge('warn', t`No brokers`);
   return differences.some(difference => differs(server, difference)) ? badge('warn', t`Differs`) : okBadge(true);
@@ -48,10 +41,10 @@ function serverState({server, answers, failure, brokers}, differences) {
 const millis = value => value?.toFixed(1);
 
 /** The first server is this one, which has queried itself at a local address. */
-const serverTable = ({servers, differences}, ownName) =>
-  table(t`Name servers`, servers, server => server.server, [
-    [t`Name server`, server => code(server === servers[0] ? ownName : server.server)],
-    [t`Status`, server => serverState(server, differences), 'wrap'],
+const serverTable = (comparison, known) =>
+  table(t`Name servers`, comparison.servers, server => server.server, [
+    [t`Name server`, server => code(server === comparison.servers[0] ? known.find(({self}) => self).address : server.server)],
+    [t`Status`, server => serverState(server, comparison, known.find(({address}) => address === server.server)), 'wrap'],
     [t`Clusters`, server => server.answers && number(server.clusters), 'n'],
     [t`Brokers`, server => server.answers && number(server.brokers), 'n'],
     [t`Topics`, server => server.topics !== null && number(server.topics), 'n'],
@@ -64,12 +57,15 @@ function advice(kind) {
   if (kind === 'UNANSWERED') return t`Check that the name server runs, and that it admits the queries of this one.`;
   if (kind === 'ROUTE_ORDER') return t`Give all name servers the same value of routeOrder.`;
   if (kind === 'SETTING' || kind === 'ORDER_CONF') return t`Give all name servers the same settings.`;
+  if (kind === 'DRAIN') return t`Drain the group at all name servers, or undo the drain at all of them.`;
   if (kind === 'KV') return t`Set the key at all name servers with mqadmin updateKvConfig.`;
   return t`Check that each broker has all name servers in namesrvAddr, and reaches them. To load what a server lacks, run mqnamesrv sync there. If a topic was deleted at only some servers, repeat mqadmin deleteTopic at the others.`;
 }
 
 /** Links to the check with the repair. A difference about a key belongs to the finding that has its name. */
-function repair({kind, what}) {
+function repair(difference) {
+  const {what} = difference;
+  const kind = difference.kind === 'KV' && STICKY_DRAIN.test(what) ? 'DRAIN' : difference.kind;
   const candidates = (REPAIRS[kind] ?? []).flatMap(name => problems()?.filter(check => check.name === name) ?? []);
   const check = candidates.find(({findings}) => findings.some(({object}) => what.endsWith(object))) ?? candidates[0];
   if (check) return h.a({href: url('check', check.name)}, t`What to do`);
@@ -111,9 +107,10 @@ function noteList(page, notes) {
   return [h.h2(t`Notes`), page.paged(notes, draw, {name: 'notes'})];
 }
 
-function headline({equal, partial, differences, differencesOmitted, notes}) {
+function headline({equal, partial, differences, differencesOmitted, notes}, known) {
   const total = count(differences.length, 'difference');
   if (differences.length > 0) return differencesOmitted > 0 ? t`More than ${total}` : total;
+  if (known.some(({responds}) => !responds)) return t`Not all name servers respond`;
   if (!equal) return t`Nothing was compared: all addresses lead to this server`;
   if (partial) return t`No difference found, but not everything could be compared`;
   return notes.length > 0 ? t`No differences, apart from the notes` : t`No differences`;
@@ -144,9 +141,9 @@ export function compare(page) {
     if (!comparison) return [t`Not compared yet`, h.p(schedule)];
     const {ageMs, tookMs, topics, differences, notePhrases} = comparison;
     return [
-      headline(comparison),
+      headline(comparison, known.items),
       hint(t`Compared ${duration(ageMs)} ago: ${count(topics, 'topic')} in ${duration(tookMs)}. `, schedule),
-      serverTable(comparison, known.items.find(server => server.self).address),
+      serverTable(comparison, known.items),
       differences.length > 0 && h.section({'data-key': 'differences'}, differenceList(page, comparison)),
       notePhrases.length > 0 && h.section({'data-key': 'notes'}, noteList(page, notePhrases)),
     ];

@@ -30,6 +30,14 @@ export const escaped = child =>
   typeof child === 'string' ? child.replace(/[^\P{C}\n\t\u200d]/gu, escapeSequence) : child;
 const escapeSequence = char => `\\u${char.codePointAt(0).toString(16).padStart(4, '0')}`;
 
+/** Shows the blanks at both ends of a name as escape sequences, so that it differs from the name without them. */
+export function visibleName(name) {
+  const start = name.length - name.trimStart().length;
+  const end = Math.max(start, name.trimEnd().length);
+  const shown = blanks => [...blanks].map(escapeSequence).join('');
+  return shown(name.slice(0, start)) + name.slice(start, end) + shown(name.slice(end));
+}
+
 /** Updates the children of an element. Children are reused by their data-key, otherwise by position and tag. */
 export function render(parent, ...children) {
   const nodes = children
@@ -181,14 +189,14 @@ export const code = text => h.code(unbroken(text));
 
 /** Translates a phrase of the API and its values. `link` can return an element for a literal value, such as a name. */
 export function phrase({text, pattern, values}, link = () => null) {
-  if (!pattern) return link(text) || h.bdi(unbroken(clause(text)));
+  if (!pattern) return link(text) || h.bdi(unbroken(visibleName(clause(text))));
   return t(pattern.split('{}'), ...values.map(value => phrase(value, link)));
 }
 
 export const hint = (...content) => h.p({class: 'muted'}, content);
 
 /** The name of a cluster or a setting. */
-export const nameText = name => h.span({class: 'name'}, name);
+export const nameText = name => h.span({class: 'name'}, visibleName(name));
 
 /** Returns the address of a page, with encoded names. An object after the names is the query. */
 export function url(page, ...names) {
@@ -201,8 +209,8 @@ export const hostOf = address => address.replace(/^(\[.*\]|[^:]*):\d+$/, '$1');
 
 export const clientLink = address => h.a({href: url('client', address), class: 'name'}, unbroken(address));
 
-export const brokerLink = (name, text) => h.a({href: url('broker', name), class: 'name'}, text ?? name);
-export const topicLink = name => h.a({href: url('topic', name), class: 'name'}, name);
+export const brokerLink = (name, text) => h.a({href: url('broker', name), class: 'name'}, visibleName(text ?? name));
+export const topicLink = name => h.a({href: url('topic', name), class: 'name'}, visibleName(name));
 
 export const shellQuoted = text => (/^[\w./%-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`);
 

@@ -21,6 +21,7 @@ const GROUP_STATES = {
   without_master: ['warn', t`Without master`],
   unresponsive: ['warn', t`Unresponsive`],
   lost: ['error', t`Lost`],
+  stopped: ['warn', t`Stopped`],
 };
 /** The states of a registered broker that a check reports. */
 const PROBLEMS = {
@@ -41,8 +42,9 @@ function status(broker) {
 }
 
 /** Returns the tone and the text of a removed broker, given the event of its removal and the state of its group. */
-function removalStatus({kind}, state) {
+function removalStatus({kind, outOfService}, state) {
   if (state === 'cut_off' || state === 'rejected') return GROUP_STATES[state];
+  if (outOfService) return ['warn', t`Stopped while out of service`];
   return kind === 'broker_unregistered' ? ['error', t`Unregistered`] : GROUP_STATES.lost;
 }
 
@@ -58,7 +60,8 @@ export function allBrokers({items, gone, goneGroups}) {
   const removed = gone.map(removal => {
     const {cluster, broker: name, id, addr, zone, seq} = removal;
     const [tone, text] = removalStatus(removal, goneGroups[name]);
-    return {cluster, name, id, addr, zone, groupState: goneGroups[name], removal, key: seq, tone, text};
+    const state = removal.outOfService && goneGroups[name] === 'lost' ? 'stopped' : goneGroups[name];
+    return {cluster, name, id, addr, zone, groupState: state, removal, key: seq, tone, text};
   });
   return [...registered, ...removed];
 }

@@ -1,23 +1,6 @@
 import {namesrvAddr} from './api.js';
 import {commandBlock} from './commands.js';
-import {
-  badge,
-  brokerDataHint,
-  brokerLink,
-  copyable,
-  h,
-  list,
-  number,
-  okBadge,
-  phrase,
-  shellQuoted,
-  table,
-  time,
-  toggleButton,
-  topicLink,
-  unbroken,
-  url,
-} from './dom.js';
+import {badge, brokerDataHint, brokerLink, copyable, h, list, number, okBadge, phrase, shellQuoted, table, time, toggleButton, topicLink, unbroken, url, visibleName} from './dom.js';
 import {detail, t} from './language.js';
 import {card, severityBadge} from './problems.js';
 import {PEER_SECONDS, topicClients} from './usage.js';
@@ -127,7 +110,7 @@ export function topic(page) {
       brokerDataHint(),
     );
     return [
-      name,
+      visibleName(explanation.topic),
       verdictCard(name, explanation.verdict),
       viewSelector(page, views, explanation.view),
       h.div({class: 'split'}, route, clientResponse(page, explanation)),
