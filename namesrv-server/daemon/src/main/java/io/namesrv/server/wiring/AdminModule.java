@@ -21,6 +21,7 @@ import io.namesrv.server.admin.api.HealthEndpoints;
 import io.namesrv.server.admin.api.InspectionEndpoints;
 import io.namesrv.server.admin.api.NameServerAddressEndpoint;
 import io.namesrv.server.admin.api.RouteTableCopy;
+import io.namesrv.server.admin.api.SearchEndpoint;
 import io.namesrv.server.admin.api.StatusEndpoints;
 import io.namesrv.server.admin.api.TopicEndpoints;
 import io.namesrv.server.admin.http.Router;
@@ -223,7 +224,8 @@ public final class AdminModule {
     private Map<String, Object> valuesInEffect() {
         return Map.of(
                 ConfigKeys.LISTEN_PORT.name(), context.readinessState().port(),
-                ConfigKeys.SERVER_SELECTOR_THREADS.name(), RemotingSettings.of(context.config(), null).selectorThreads(),
+                ConfigKeys.SERVER_SELECTOR_THREADS.name(),
+                        RemotingSettings.of(context.config(), null).selectorThreads(),
                 LimitKeys.CONNECTIONS_MAX.name(), remoting.server().capacity().connections());
     }
 
@@ -235,7 +237,10 @@ public final class AdminModule {
         EventLog eventLog = context.eventLog();
         CachedValue<RouteTableCopy> tables = RouteTableCopy.cacheOf(routes, System::nanoTime);
         ClusterUsage usage = new ClusterUsage(
-                new UsageProcessor(routeModule.usage(), sources.removals().topics()), nameServers, routeModule.repair().peers(), context.wallClock());
+                new UsageProcessor(routeModule.usage(), sources.removals().topics()),
+                nameServers,
+                routeModule.repair().peers(),
+                context.wallClock());
         TopicEndpoints topics = new TopicEndpoints(
                 sources,
                 tables,
@@ -251,6 +256,7 @@ public final class AdminModule {
         new BrokerEndpoints(sources, tables, outages, inspector, eventLog).addTo(router);
         new ConnectionEndpoints(sources.connections(), remoting.server()::connections, routes).addTo(router);
         new ClientTopicsEndpoint(usage, routes, context.wallClock()).addTo(router);
+        new SearchEndpoint(sources).addTo(router);
         new EventEndpoint(eventLog).addTo(router);
         new EventStreamEndpoint(eventLog, status, routes, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);

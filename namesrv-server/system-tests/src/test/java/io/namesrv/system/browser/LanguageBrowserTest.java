@@ -36,12 +36,13 @@ class LanguageBrowserTest {
     }
 
     @Test
-    void switch_overrides_the_browser_and_keeps_the_page() {
+    void switch_overrides_the_browser_and_keeps_the_page_and_the_focus() {
         browser.open("#/topics?q=a");
 
         browser.click("#language");
 
         browser.awaitHeading("主题");
+        browser.awaitFocus("#language");
         assertThat(browser.address()).isEqualTo("#/topics?q=a");
         assertThat(browser.script("return document.documentElement.lang")).isEqualTo("zh-CN");
         browser.click("#language");

@@ -1,5 +1,6 @@
 package io.namesrv.system.browser;
 
+import static io.namesrv.remoting.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.namesrv.remoting.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
@@ -265,5 +266,80 @@ class LookUpBrowserTest {
         browser.click("[aria-pressed=false]");
 
         browser.awaitText("No matching settings.");
+    }
+
+    @Test
+    void events_of_a_first_start_are_not_called_incomplete() {
+        browser.open("#/events");
+
+        browser.awaitText("daemon started");
+        assertThat(browser.text("main")).doesNotContain("not in memory");
+    }
+
+    @Test
+    void admin_changes_include_deletions_but_not_the_topics_of_lost_brokers() throws Exception {
+        daemon.register(master(), numbered(2));
+        daemon.request(numbered(2).unregister());
+        daemon.awaitGroupRemoved("b2");
+        for (String topic : List.of("t1", "nowhere")) {
+            daemon.request(Request.of(DELETE_TOPIC_IN_NAMESRV).with("topic", topic));
+        }
+        browser.open("#/events");
+        browser.awaitText("t2a");
+
+        browser.click("option[value^=perm_wiped]");
+
+        Browser.eventually(
+                () -> assertThat(browser.text("[data-label=Object]").lines()).containsExactly("nowhere", "t1 on b1"));
+        assertFound("#/events?kind=topic_deleted", "t1 on b1", "[data-label=Object]", "t1 on b1");
+    }
+
+    @Test
+    void first_page_of_events_stays_current_after_paging() throws Exception {
+        for (int i = 0; i < 110; i++) {
+            daemon.request(Request.putKey("n", "k" + i, "v"));
+        }
+        browser.open("#/events");
+        browser.awaitText("1 to 100 of");
+        browser.click(".pages [data-key=Next]");
+        browser.awaitText("101 to ");
+        daemon.register(numbered(7));
+        browser.awaitText("newer ones");
+
+        browser.click(".pages [data-key=First]");
+
+        browser.awaitText("b7/0");
+        assertThat(browser.address()).isEqualTo("#/events");
+    }
+
+    @Test
+    void search_leads_to_topics_without_a_route_and_to_brokers_and_clients() throws Exception {
+        daemon.register(master(), numbered(2));
+        daemon.request(numbered(2).unregister());
+        daemon.awaitGroupRemoved("b2");
+        daemon.connect().request(Request.route("t2a-typo"));
+        browser.open("");
+
+        assertFound("#/topics", "b2", "[data-key=brokers] a", "b2");
+        assertFound("#/topics", "127.0.0.1", "a[href^='#/client/']", "127.0.0.1");
+        assertFound("#/topics", "2a", "[data-key=topicsWithoutRoute] a", "t2a\nt2a-typo");
+        browser.click("[data-key=topicsWithoutRoute] a");
+
+        browser.awaitHeading("t2a");
+        browser.awaitText("Clients get no route for t2a");
+    }
+
+    @Test
+    void impact_of_a_broker_that_stops_leads_to_its_page() throws Exception {
+        browser.expectError("404 (Not Found)");
+        daemon.register(master(), numbered(2));
+        browser.open("#/impact/b2");
+        browser.awaitHeading("Without b2/0");
+
+        daemon.request(numbered(2).unregister());
+
+        browser.awaitHeading("Already stopped");
+        browser.click("main a.name[href='#/broker/b2']");
+        browser.awaitHeading("b2");
     }
 }

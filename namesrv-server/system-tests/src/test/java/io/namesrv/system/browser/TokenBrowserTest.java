@@ -54,4 +54,18 @@ class TokenBrowserTest {
         browser.go("#/events");
         assertThat(browser.text(".events")).contains("daemon started").doesNotContain("access denied");
     }
+
+    @Test
+    void token_that_is_too_long_for_a_request_can_be_corrected() {
+        browser.expectError("401 (Unauthorized)");
+        browser.open("#/health");
+        browser.awaitText("Token required");
+
+        browser.script("document.querySelector('dialog input').value = 'x'.repeat(100000)");
+        browser.press(Keys.ENTER);
+
+        browser.awaitText("Invalid token");
+        browser.press("s e crét", Keys.ENTER);
+        browser.awaitHeading("This server is healthy");
+    }
 }

@@ -112,7 +112,7 @@ public final class ConnectionEndpoints {
                 .toList();
         Page<Client> page =
                 Pagination.page(request, Pagination.sorted(request, selected, ORDERS), toClient, "q", "kind");
-        return AdminResponse.json(new ClientPage(page, groups(matching)));
+        return AdminResponse.json(new ClientPage(page, groups(selected)));
     }
 
     /** Returns the brokers of each connection as name and ID, for example {@code broker-a/0}. */

@@ -34,8 +34,13 @@ import java.util.stream.Collectors;
 public final class EventEndpoint {
     private static final String NEWEST_FIRST = "-seq";
 
-    /** {@code oldest} is the time of the oldest event in memory. Earlier events are only in the event file. */
-    record EventPage(@Inline Page<Event.Json> page, Optional<Instant> oldest) {}
+    /**
+     * A page of events.
+     *
+     * @param oldest the time of the oldest event in memory
+     * @param truncated whether the event file can have earlier events
+     */
+    record EventPage(@Inline Page<Event.Json> page, Optional<Instant> oldest, boolean truncated) {}
 
     private final EventLog eventLog;
 
@@ -54,6 +59,7 @@ public final class EventEndpoint {
         }
         boolean newestFirst = order.equals(NEWEST_FIRST);
         Set<EventType> kinds = requestedTypes(request);
+        Optional<String> reason = request.parameter("reason");
         TextFilter filter = TextFilter.of(request);
         int limit = Pagination.limit(request);
         Since since = since(request, eventLog);
@@ -64,6 +70,7 @@ public final class EventEndpoint {
         matching.removeIf(event -> !since.coversTimeOf(event)
                 || event.seq() > until
                 || !kinds.contains(event.details().kind())
+                || hasOtherReason(event, reason)
                 || !filter.matches(event.toJson().searchableTexts()));
         if (newestFirst) {
             Collections.reverse(matching);
@@ -78,19 +85,25 @@ public final class EventEndpoint {
                 ? Optional.of(Long.toString(page.get(limit - 1).seq()))
                 : Optional.empty();
         Optional<Note> note =
-                Pagination.note(request, matching.size(), List.of("q", "kind", "since", "until", "offset"));
+                Pagination.note(request, matching.size(), List.of("q", "kind", "reason", "since", "until", "offset"));
         Optional<Event> first = eventLog.after(0, 1).stream().findFirst();
         Optional<Event> oldest = first.filter(event -> event.seq() > since.seq() + 1 && since.coversTimeOf(event));
         // A restart restores only the events that it can read in time.
         boolean restored = first.filter(event -> event.seq() < eventLog.first()).isPresent();
-        boolean incomplete = (eventLog.hasOverflowed() || restored)
+        boolean truncated = eventLog.hasOverflowed() || restored;
+        boolean incomplete = truncated
                 ? matching.isEmpty() || request.has("since")
                 : matching.isEmpty() && since.time().isPresent();
         if (oldest.isPresent() && incomplete) {
             note = Optional.of(new Note(note.map(text -> text.note() + "; ").orElse("") + "events before "
                     + RecordJson.format(oldest.get().at()) + " are not in memory, see namesrv_events.log"));
         }
-        return AdminResponse.json(new EventPage(new Page<>(page, matching.size(), next, note), first.map(Event::at)));
+        return AdminResponse.json(new EventPage(new Page<>(page, matching.size(), next, note), first.map(Event::at), truncated));
+    }
+
+    private static boolean hasOtherReason(Event event, Optional<String> wanted) {
+        String reason = event.details().reason();
+        return reason != null && !wanted.orElse(reason).equals(reason);
     }
 
     /** Reads the parameter {@code since}. A time without a zone is in the zone of this server. */

@@ -10,6 +10,7 @@ import io.namesrv.server.peer.directory.NameServerList;
 import io.namesrv.server.peer.directory.PeerDirectory;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.PeerQuery;
+import io.namesrv.server.request.usage.AddressOrder;
 import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.QueriedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
@@ -156,7 +157,7 @@ public final class ClusterUsage {
                         before(start, client.ageMillis()),
                         server,
                         client.closed()))));
-        clients.sort(Comparator.comparing(Client::address));
+        clients.sort(Comparator.comparing(Client::address, AddressOrder::compare));
         return new Clients(
                 clients,
                 rows.values().stream().mapToInt(UsageProcessor.Rows::total).sum(),

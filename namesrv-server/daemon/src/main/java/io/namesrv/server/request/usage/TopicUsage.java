@@ -286,7 +286,7 @@ public final class TopicUsage implements ConnectionListener {
                         misses.queries(),
                         clients.getOrDefault(misses.topic(), List.of()).stream()
                                 .map(Identity::address)
-                                .sorted()
+                                .sorted(AddressOrder::compare)
                                 .limit(MISSING_CLIENTS_MAX)
                                 .toList()));
     }
@@ -338,7 +338,7 @@ public final class TopicUsage implements ConnectionListener {
                         usage.isClosed()));
             }
         }
-        clients.sort(Comparator.comparing(Client::address));
+        clients.sort(Comparator.comparing(Client::address, AddressOrder::compare));
         return new Clients(clients, oneOff, tools, complete);
     }
 

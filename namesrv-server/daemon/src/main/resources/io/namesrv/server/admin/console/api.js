@@ -10,6 +10,8 @@ const STATUS_TIMEOUT_MILLIS = 3500;
 const TIMEOUT_MILLIS = 30_000;
 const RETRY_MILLIS = [500, 1000, 2000, 4000];
 const HIDDEN_MILLIS = 60_000;
+/** The server's limit for the length of an encoded token. */
+const TOKEN_MAX = 4096;
 
 export const updates = new EventTarget();
 
@@ -32,15 +34,19 @@ export const namesrvAddr = () => `${location.hostname}:${connection.status?.port
 
 export const dispatch = (type, detail) => updates.dispatchEvent(new CustomEvent(type, {detail}));
 
-/** Stores the token for this tab and reconnects. */
+/** Stores the token for this tab and reconnects. A text that no request could carry is rejected like a wrong token. */
 export function setToken(text) {
-  token = text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, '');
+  const trimmed = text.slice(0, 2 * TOKEN_MAX).replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, '');
+  if (/\p{Cs}/u.test(trimmed) || encoded(trimmed).length > TOKEN_MAX) return dispatch('token', true);
+  token = trimmed;
   store('sessionStorage', 'token', token);
   connect();
 }
 
 /** A header can contain only ASCII safely, so the server also accepts other characters percent-encoded. */
-const authorization = () => token && {Authorization: `Bearer ${token.replace(/[^ -~]+/g, encodeURIComponent)}`};
+const encoded = text => text.replace(/[^ -~]+/g, encodeURIComponent);
+
+const authorization = () => token && {Authorization: `Bearer ${encoded(token)}`};
 
 /** Returns the body of a response, or throws an error with the status and the members of an error of the API. */
 export async function getText(url, signal, timeoutMillis = TIMEOUT_MILLIS) {

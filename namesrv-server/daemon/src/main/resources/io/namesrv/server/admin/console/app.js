@@ -1,7 +1,7 @@
 // The frame of the console: navigation, the notice about outdated data, the token dialog and page changes.
 import {connect, connection, needsToken, setToken, updates} from './api.js';
 import {badge, button, duration, h, number, phrase, render} from './dom.js';
-import {language, otherLanguage, switchLanguage, t} from './language.js';
+import {hasSwitched, language, otherLanguage, switchLanguage, t} from './language.js';
 import {Page} from './page.js';
 import {PAGES} from './pages.js';
 import {outage, problems, skippedChecks, stateBadges, summaryText, totals, urgentProblems} from './problems.js';
@@ -174,6 +174,7 @@ history.scrollRestoration = 'manual';
 document.documentElement.lang = language.tag;
 nav.setAttribute('aria-label', t`Pages`);
 state.after(button(otherLanguage.name, switchLanguage, {id: 'language', lang: otherLanguage.tag}));
+if (hasSwitched) document.querySelector('#language').focus();
 document.body.prepend(button(t`Skip to content`, () => main.focus(), {id: 'skip'}));
 
 addEventListener('hashchange', openPage);

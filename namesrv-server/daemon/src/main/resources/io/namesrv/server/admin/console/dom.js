@@ -128,7 +128,7 @@ const TIME_FORMAT = new Intl.DateTimeFormat('sv', {dateStyle: 'short', timeStyle
 const ZONE_FORMAT = new Intl.DateTimeFormat('en-US', {timeZoneName: 'short'});
 
 /** Formats a valid time in the local time zone, for example 2026-12-31 23:59:59. */
-export const timeText = value => TIME_FORMAT.format(new Date(value));
+const timeText = value => TIME_FORMAT.format(new Date(value));
 
 /** Shows a time in the local time zone, for example 2026-12-31 23:59:59 GMT+8. */
 export function time(value) {

@@ -1,21 +1,7 @@
 import {get, getAll} from './api.js';
-import {
-  badge,
-  brokerLink,
-  count,
-  firstNames,
-  h,
-  hint,
-  number,
-  table,
-  time,
-  timeText,
-  toggleButton,
-  topicLink,
-  unbroken,
-} from './dom.js';
+import {badge, brokerLink, cellsOf, count, firstNames, h, hint, number, table, time, toggleButton, topicLink, unbroken} from './dom.js';
 import {detail, t, translate} from './language.js';
-import {PAGE_SIZE} from './page.js';
+import {PAGE_SIZE, textOf} from './page.js';
 
 const TONES = {
   error: ['broker_evicted', 'broker_not_available', 'broker_refused', 'snapshot_failed', 'access_refused'],
@@ -169,61 +155,70 @@ export const eventTable = lines =>
 const BROKER_KINDS =
   'broker_registered,broker_unregistered,broker_connection_closed,' +
   'broker_silent,broker_suspect,broker_not_available,broker_evicted,broker_recovered,broker_dismissed,broker_borrowed';
+const ADMIN_KINDS =
+  'perm_wiped,perm_restored,topic_deleted,broker_dismissed,peer_synced,' +
+  'kv_changed,config_changed,accounts_reloaded,change_refused,access_refused';
 const KINDS = {
   '': t`All`,
   [BROKER_KINDS]: t`Brokers`,
   'topic_created,topic_changed,topic_deleted': t`Topics`,
-  'perm_wiped,perm_restored,broker_dismissed,peer_synced,kv_changed,config_changed,accounts_reloaded,change_refused,access_refused': t`Admin changes`,
+  [ADMIN_KINDS]: t`Admin changes`,
   'broker_refused,writes_stopped,limit_hit,eviction_braked,clock_jump,snapshot_failed': t`Failures`,
 };
 
 /** Returns what the table shows of an event, and the names that a user knows from the commands. */
 const textsOf = event => [
-  timeText(event.at),
-  eventName(event),
-  event.topic,
-  event.id === null ? event.broker : `${event.broker}/${event.id}`,
-  detail(event.text),
-  detail(event.peer ?? ''),
+  ...cellsOf(COLUMNS)(folded([event])[0]).map(textOf),
   event.kind,
   event.cluster,
   event.addr,
 ];
 
+/** Returns the query for the selected type. Most topics are removed with their brokers, and not by an operator. */
+const kindQuery = page => ({...page.params('kind'), ...(page.param('kind') === ADMIN_KINDS && {reason: 'deleted'})});
+
 /**
- * The events in memory, newest first. The parameter `until` pauses the list at an event, so that new events do not shift
- * its pages. A filter needs all events, because only the console knows their translated texts.
+ * The events in memory, newest first. The parameter `until` pauses the list at an event. The parameter `start` does so
+ * only for the further pages, so that new events do not shift them. A filter needs all events, because only the console
+ * knows their translated texts.
  */
 export function events(page) {
   const isFiltered = () => page.param('q') !== '' || page.param('broker') !== '';
+  const newest = () => page.param('until') || (page.from() > 0 && page.param('start'));
   const path = () => {
     const part = !isFiltered() && {limit: PAGE_SIZE, offset: page.from()};
-    return `events?${new URLSearchParams({sort: '-seq', ...page.params('kind', 'until'), ...part})}`;
+    return `events?${new URLSearchParams({sort: '-seq', ...kindQuery(page), ...(newest() && {until: newest()}), ...part})}`;
   };
   const read = (requested, signal) => (isFiltered() ? getAll : get)(requested, signal);
   const newerPath = () =>
-    page.param('until')
-      ? `events?${new URLSearchParams({limit: 1, since: page.param('until'), ...page.params('kind')})}`
-      : null;
+    newest() ? `events?${new URLSearchParams({limit: 1, since: newest(), ...kindQuery(page)})}` : null;
+  // Drawing the cells of all events for each key press would be slow.
+  let texts = new Map();
+  const matching = all => {
+    if (page.param('q')) texts = new Map(all.map(event => [event.seq, texts.get(event.seq) ?? textsOf(event)]));
+    return page.matching(all, event => texts.get(event.seq));
+  };
   page.show({list: {path, read}, newer: {path: newerPath, optional: true}}, ({list, newer}) => {
     const paused = page.param('until') !== '';
-    const until = page.param('until') || list.items[0]?.seq;
-    const ofGroup = list.items.filter(event => ['', event.broker].includes(page.param('broker')));
-    const found = page.matching(ofGroup, textsOf);
+    const start = newest() || list.items[0]?.seq;
+    const found = matching(list.items.filter(event => ['', event.broker].includes(page.param('broker'))));
     const total = isFiltered() ? found.length : list.total;
     const draw = shown => eventTable(folded(shown, Infinity, true));
     const resume = newer?.total ? t`Resume (${number(newer.total)} new)` : t`Resume`;
     const pause = toggleButton(paused ? resume : t`Pause`, paused, () =>
-      page.setQuery({until: !paused && until, from: ''}),
+      page.setQuery(paused ? {until: '', start: '', from: ''} : {until: start}),
     );
     return [
       t`Events`,
       page.filters(page.select(t`Type`, 'kind', KINDS), pause, page.brokerFilter()),
-      hint(t`${count(total, 'event')}, newest first`),
+      hint(
+        t`${count(total, 'event')}, newest first`,
+        !paused && newer?.total > 0 && t`; the first page also has ${number(newer.total)} newer ones`,
+      ),
       isFiltered()
-        ? page.paged(found, draw, {fixed: {until}})
-        : page.withPager(draw(list.items), total, {fixed: {until}}),
-      list.oldest &&
+        ? page.paged(found, draw, {fixed: {start}})
+        : page.withPager(draw(list.items), total, {fixed: {start}}),
+      list.truncated &&
         hint(t`Events before ${time(list.oldest)} are not in memory. Look for them in namesrv_events.log.`),
     ];
   });

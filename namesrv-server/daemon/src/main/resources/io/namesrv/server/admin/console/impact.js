@@ -1,7 +1,8 @@
 import {get} from './api.js';
-import {badge, brokerLink, duration, h, list, nameList, number, phrase, topicLink, withSize} from './dom.js';
+import {badge, brokerLink, duration, h, list, nameList, number, phrase, topicLink, url, withSize} from './dom.js';
 import {t} from './language.js';
 import {PAGE_SIZE} from './page.js';
+import {groupOf} from './problems.js';
 
 const LOSSES = {
   unwritable: t`Topics without a writable queue`,
@@ -41,6 +42,19 @@ function verdict(result) {
   ];
 }
 
+/** Returns the names in the address whose brokers have stopped. If there is none, a name is unknown, and the error stays. */
+async function stoppedAmong(names, error, signal) {
+  const {gone = []} = error.status === 404 ? await get('brokers?limit=1', signal) : {};
+  const stopped = names.filter(name => gone.some(({broker, id}) => name === broker || name === `${broker}/${id}`));
+  return stopped.length > 0 ? {stopped} : Promise.reject(error);
+}
+
+const stoppedNotice = names => [
+  t`Already stopped`,
+  h.p(t`No longer registered: ${list(names.map(name => brokerLink(groupOf(name), name)))}`),
+  h.p(h.a({href: url('checks')}, t`See what clients lack now`)),
+];
+
 /** What clients lose if the brokers in the address stop. */
 export function impact(page) {
   const brokers = new URLSearchParams(page.names.map(name => ['broker', name]));
@@ -48,9 +62,13 @@ export function impact(page) {
   const positions = () => [...new Set([0, ...[...page.query.keys()].map(name => page.from(name))])];
   const read = async (_, signal) => {
     const load = async cursor => [cursor, await get(`impact?${brokers}&limit=${PAGE_SIZE}&cursor=${cursor}`, signal)];
-    return new Map(await Promise.all(positions().map(load)));
+    return Promise.all(positions().map(load)).then(
+      pages => new Map(pages),
+      e => stoppedAmong(page.names, e, signal),
+    );
   };
   page.show({results: {path: () => positions().join(), read, seconds: 3}}, ({results}) => {
+    if (results.stopped) return stoppedNotice(results.stopped);
     const section = ({name, heading, total}) => {
       const {items = []} = listsOf(results.get(page.from(name))).find(other => other.name === name) ?? {};
       const names = nameList(items, GROUP_LOSSES.includes(name) ? brokerLink : topicLink);

@@ -27,7 +27,12 @@ export const language = [inAddress, stored('localStorage', 'language'), ...navig
   .find(Boolean);
 export const otherLanguage = LANGUAGES.find(other => other !== language);
 
+/** Whether a change of the language has loaded this document. */
+export const hasSwitched = stored('sessionStorage', 'switched') === 'true';
+store('sessionStorage', 'switched', 'false');
+
 export function switchLanguage() {
+  store('sessionStorage', 'switched', 'true');
   if (store('localStorage', 'language', otherLanguage.tag) && !inAddress) location.reload();
   else location.search = `?language=${otherLanguage.tag}`;
 }

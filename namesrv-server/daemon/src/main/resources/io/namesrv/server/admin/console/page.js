@@ -145,7 +145,7 @@ export class Page {
 
   /**
    * Adds buttons that move through a list above and below its shown part, unless all items fit on one page. The buttons
-   * also set the parameters in `fixed`.
+   * also set the parameters in `fixed`, which the first page does not have.
    */
   withPager(shown, total, {name = 'from', size = PAGE_SIZE, fixed = {}} = {}) {
     const from = this.from(name);
@@ -157,7 +157,8 @@ export class Page {
       const onclick = () => {
         // The user continues at the first item of the new page, so the focus goes to the button above the list.
         this.#arrival = {focus: `[data-key="${CSS.escape(key)}"] [data-key="${text}"]`, reveal: true};
-        this.setQuery({...fixed, [name]: to});
+        const kept = Object.entries(fixed).map(([parameter, value]) => [parameter, to > 0 && value]);
+        this.setQuery({...Object.fromEntries(kept), [name]: to});
       };
       // A disabled button would lose the focus.
       return button(text, enabled && onclick, {'data-key': text, 'aria-disabled': !enabled && 'true'});
@@ -209,7 +210,8 @@ export class Page {
 /** A page shows invisible characters as escapes, and a Chinese input method types full-width punctuation. */
 const searchable = text => escaped(text).normalize('NFKC').trim().toLowerCase();
 
-const textOf = part =>
+/** Returns the text of strings and elements. */
+export const textOf = part =>
   [part]
     .flat(Infinity)
     .map(piece => piece?.textContent ?? (piece || ''))

@@ -1,5 +1,6 @@
 import {brokerDataHint, button, h, number, table, time, toggle, toggleButton, topicLink} from './dom.js';
 import {t} from './language.js';
+import {otherMatches, searchSource} from './search.js';
 import {PEER_SECONDS, unusedBasis} from './usage.js';
 
 const KINDS = {normal: t`Normal`, retry: t`Retry`, dlq: t`Dead letter`, system: t`System`, all: t`All`};
@@ -55,12 +56,13 @@ export function topics(page) {
     const params = page.params('q', 'broker', 'unused', 'oneOff', 'inDoubt', 'sort');
     return `topics?${page.listQuery(kind === 'all' ? params : {kind, ...params})}`;
   };
-  page.show({list: {path, seconds: PEER_SECONDS}}, ({list}) => [
+  page.show({list: {path, seconds: PEER_SECONDS}, matches: searchSource(page)}, ({list, matches}) => [
     t`Topics`,
     filters(page, list),
     list.servers && unusedBasis(page, list),
     page.withPager(list.total > 0 && topicTable(list.items), list.total),
     list.total === 0 && h.p(page.query.toString() ? t`No matching topics.` : t`No normal topics.`),
+    otherMatches(page, matches),
     brokerDataHint(),
   ]);
 }

@@ -61,6 +61,7 @@ class OpenApiRecordsTest {
             entry("/api/v1/kv", generic("keyValues")),
             entry("/api/v1/openapi.json", Map.class),
             entry("/api/v1/problems", ProblemList.class),
+            entry("/api/v1/search", SearchEndpoint.Matches.class),
             entry("/api/v1/servers", KnownServers.Report.class),
             entry("/api/v1/snapshot", StatusReport.Snapshot.class),
             entry("/api/v1/status", StatusReport.Status.class),

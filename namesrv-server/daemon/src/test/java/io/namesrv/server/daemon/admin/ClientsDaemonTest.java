@@ -208,8 +208,9 @@ class ClientsDaemonTest {
             olderRelease.request(NO_ROUTE.version(Request.V4_9_7));
 
             await().untilAsserted(() -> {
-                JSONObject page = http.json("/api/v1/clients?kind=broker");
-                assertThat(page.getIntValue("total")).isZero();
+                assertThat(http.json("/api/v1/clients?kind=broker").getJSONArray("groups"))
+                        .isEmpty();
+                JSONObject page = http.json("/api/v1/clients?kind=client");
                 assertThat(page.getJSONArray("groups"))
                         .startsWith(group("client", "JAVA", "V5_3_3", 2))
                         .contains(group("client", "JAVA", "V4_9_7", 1));

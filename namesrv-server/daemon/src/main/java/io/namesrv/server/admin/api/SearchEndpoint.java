@@ -1,0 +1,67 @@
+package io.namesrv.server.admin.api;
+
+import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.server.admin.http.AdminRequest;
+import io.namesrv.server.admin.http.AdminResponse;
+import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.source.ClusterSources;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The endpoint that finds the known names that the list of topics lacks. */
+public final class SearchEndpoint {
+    private static final int NAMES_MAX = 20;
+
+    /**
+     * The first matching names of each kind.
+     *
+     * @param topicsWithoutRoute the topics that were removed, and the names that clients have queried in vain
+     * @param brokers the registered and the lost groups in which the name or the address of a broker matches
+     */
+    record Matches(TruncatedNames topicsWithoutRoute, TruncatedNames brokers, TruncatedNames clusters) {}
+
+    private record Broker(String cluster, String name, String address) {}
+
+    private final ClusterSources sources;
+
+    public SearchEndpoint(ClusterSources sources) {
+        this.sources = sources;
+    }
+
+    public void addTo(Router router) {
+        router.add("/api/v1/search", this::search);
+    }
+
+    private AdminResponse search(AdminRequest request) {
+        TextFilter filter = TextFilter.of(request);
+        List<Broker> brokers = Stream.concat(
+                        sources.routes().brokers().stream().map(SearchEndpoint::ofRegistered),
+                        sources.removals().brokers().list().stream().map(SearchEndpoint::ofLost))
+                .toList();
+        Stream<String> topics = Stream.concat(
+                        sources.removals().topics().names().stream(),
+                        sources.usage().missedNames())
+                .filter(name -> filter.matches(Stream.of(name)))
+                .filter(name -> sources.routes().topic(name).isEmpty());
+        return AdminResponse.json(new Matches(
+                first(topics),
+                first(brokers.stream()
+                        .filter(broker -> filter.matches(Stream.of(broker.name(), broker.address())))
+                        .map(Broker::name)),
+                first(brokers.stream().map(Broker::cluster).filter(name -> filter.matches(Stream.of(name))))));
+    }
+
+    private static Broker ofRegistered(BrokerLiveInfo broker) {
+        return new Broker(broker.clusterName(), broker.brokerName(), broker.brokerAddr());
+    }
+
+    private static Broker ofLost(LostBroker broker) {
+        return new Broker(broker.cluster(), broker.name(), broker.address());
+    }
+
+    private static TruncatedNames first(Stream<String> names) {
+        return TruncatedNames.of(names.distinct(), NAMES_MAX);
+    }
+}
