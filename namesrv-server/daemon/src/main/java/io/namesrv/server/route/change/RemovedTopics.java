@@ -307,8 +307,15 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
      * have removed the topic before the operator's request arrives. A lost group no longer makes the topic unavailable.
      */
     @Override
-    public void deletionRequested(String topic, Predicate<String> clusters, String peer) {
-        for (RemovedQueues row : markDeleted(topic, clusters, peer, clock.instant())) {
+    public void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
+        List<RemovedQueues> deleted = markDeleted(topic, clusters, peer, clock.instant());
+        if (!hadRoute && deleted.isEmpty()) {
+            eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, "deleted by an operator, had no route")
+                    .topic(topic)
+                    .because(RemovalReason.DELETED.label())
+                    .by(peer));
+        }
+        for (RemovedQueues row : deleted) {
             eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, "deleted by an operator")
                     .topic(topic)
                     .queues(row.cluster(), row.queues())

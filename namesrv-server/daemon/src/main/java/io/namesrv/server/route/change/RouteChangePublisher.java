@@ -52,7 +52,7 @@ public final class RouteChangePublisher {
         default void permissionRequested(String group, boolean drained) {}
 
         /** Called when an operator has deleted a topic in these clusters, even if nothing has changed. */
-        default void deletionRequested(String topic, Predicate<String> clusters, String peer) {}
+        default void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {}
     }
 
     private final MinBrokerIdNotifier notifier;
@@ -174,7 +174,7 @@ public final class RouteChangePublisher {
     /** Publishes the deletion of a topic by an operator. */
     public void topicDeleted(String topic, Predicate<String> clusters, RouteChange change, String peer) {
         notifyListeners(change, new ChangeOrigin(peer));
-        listeners.forEach(listener -> listener.deletionRequested(topic, clusters, peer));
+        listeners.forEach(listener -> listener.deletionRequested(topic, clusters, peer, !change.isEmpty()));
         log.info(
                 "topic deleted topic={} rows={} from={}",
                 UntrustedText.sanitizeForLog(topic),
