@@ -2,7 +2,6 @@ package io.namesrv.server;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.PauseAwareClock;
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.kv.KVConfigManager;
@@ -19,6 +18,7 @@ import io.namesrv.server.event.EventFile;
 import io.namesrv.server.event.EventLogWriter;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.logging.LogLevelUpdater;
 import io.namesrv.server.observe.layout.GroupStates;
@@ -220,7 +220,7 @@ public final class NamesrvController implements AutoCloseable {
             context.readinessState().setStage(ReadinessState.Stage.READY);
             recordEvent(
                     EventType.DAEMON_STARTED,
-                    BuildInfo.describe() + " listens on " + NetUtil.toSocketAddressString(address));
+                    Phrase.of("{} listens on {}", BuildInfo.describe(), NetUtil.toSocketAddressString(address)));
             // This step is slow, and requests do not depend on it.
             context.schedulers().files().submit("memory monitor", context.memoryMonitor()::start);
             return address;
@@ -241,8 +241,9 @@ public final class NamesrvController implements AutoCloseable {
         routeModule.removeStoppedBrokers(state.routes());
         snapshots.startRecording();
         if (!sources.isEmpty()) {
-            peerRoutes = Optional.of(describePeerRoutes(String.join(";", sources)));
-            recordEvent(EventType.SNAPSHOT_LOADED, peerRoutes.get());
+            Phrase loaded = describePeerRoutes(String.join(";", sources));
+            peerRoutes = Optional.of(loaded.text());
+            recordEvent(EventType.SNAPSHOT_LOADED, loaded);
         }
         if (snapshots.isActive() && peers.mayLoad()) {
             writer.submit("route snapshot", this::saveLoadedRoutes); // the start does not wait for the disk
@@ -276,10 +277,13 @@ public final class NamesrvController implements AutoCloseable {
         }
     }
 
-    private String describePeerRoutes(String peer) {
+    private Phrase describePeerRoutes(String peer) {
         RouteTableSizes sizes = state.routes().sizes();
-        return "routes of " + Plurals.count(sizes.brokers(), "broker") + " and "
-                + Plurals.count(sizes.topics(), "topic") + " loaded from peer " + peer;
+        return Phrase.of(
+                "routes of {} and {} loaded from peer {}",
+                Phrase.brokers(sizes.brokers()),
+                Phrase.topics(sizes.topics()),
+                peer);
     }
 
     /** Describes the routes that the start has loaded from a peer; empty if it has loaded none. */
@@ -349,7 +353,9 @@ public final class NamesrvController implements AutoCloseable {
 
     private void announceShutdown() {
         context.readinessState().setStage(ReadinessState.Stage.STOPPING);
-        recordEvent(EventType.DAEMON_STOPPING, "after " + context.requestStats().requests() + " requests");
+        recordEvent(
+                EventType.DAEMON_STOPPING,
+                Phrase.of("after {} requests", context.requestStats().requests()));
         remoting.brokerConnections().markStopping();
         routeModule.watchers().respondToAll();
         try {
@@ -361,11 +367,11 @@ public final class NamesrvController implements AutoCloseable {
 
     private void reloadTls() {
         if (tls.reload()) {
-            recordEvent(EventType.TLS_RELOADED, "new connections use the changed files");
+            recordEvent(EventType.TLS_RELOADED, Phrase.of("new connections use the changed files"));
         }
     }
 
-    private void recordEvent(EventType type, String text) {
+    private void recordEvent(EventType type, Phrase text) {
         context.eventLog().record(EventDetails.of(type, text));
     }
 

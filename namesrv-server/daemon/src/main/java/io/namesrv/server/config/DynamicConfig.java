@@ -6,6 +6,8 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigException.Forbidden;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The current settings, which can change at run time. Reads never block. A change is saved to disk before it takes
@@ -24,7 +27,7 @@ import java.util.TreeMap;
  * rejected. Apache's NameServer also accepts changes of settings that it reads only at startup.
  */
 public final class DynamicConfig implements AutoCloseable {
-    private static final String IN_BLACK_LIST = "Can not update config in black list.";
+    private static final Phrase IN_BLACK_LIST = Phrase.of("Can not update config in black list.");
     private static final String MALFORMED_BODY = "string2Properties error";
 
     /**
@@ -55,7 +58,7 @@ public final class DynamicConfig implements AutoCloseable {
         this.current = loaded.config();
         this.startupValues = loaded.config();
         this.file = loaded.config().get(ConfigKeys.CONFIG_STORE_PATH);
-        this.lock = DataFileLock.ofUnlocked(file, "configStorePath", "settings cannot be changed");
+        this.lock = DataFileLock.ofUnlocked(file, "configStorePath", Phrase.of("settings cannot be changed"));
         this.ownership = new SavedSettingsOwnership(
                 file,
                 startupValues.source(ConfigKeys.CONFIG_STORE_PATH),
@@ -124,7 +127,7 @@ public final class DynamicConfig implements AutoCloseable {
         try {
             return update(PropertiesEditor.parse(Utf8.decode(body, 0, body.length)));
         } catch (CharacterCodingException e) {
-            throw new ConfigException("the body is not UTF-8", e);
+            throw new ConfigException(Phrase.of("the body is not UTF-8"), e);
         } catch (BadContentException e) {
             throw new ConfigException(MALFORMED_BODY, e);
         }
@@ -137,10 +140,12 @@ public final class DynamicConfig implements AutoCloseable {
         }
         for (String name : requested.keySet()) {
             ConfigKey<?> key = ConfigKeys.find(name)
-                    .orElseThrow(() -> new Forbidden(UntrustedText.sanitizeForLog(name) + ": no such setting"));
+                    .orElseThrow(
+                            () -> new Forbidden(Phrase.of("{}: no such setting", UntrustedText.sanitizeForLog(name))));
             if (!key.isUpdatable()) {
-                throw new Forbidden(
-                        name + ": cannot change at run time; set it in the configuration and restart the name server");
+                throw new Forbidden(Phrase.of(
+                        "{}: cannot change at run time; set it in the configuration and restart the name server",
+                        name));
             }
         }
         return requested.isEmpty() ? requested : apply(parse(requested));
@@ -152,13 +157,18 @@ public final class DynamicConfig implements AutoCloseable {
             ConfigKey<?> key = ConfigKeys.find(entry.getKey()).orElseThrow();
             if (hasControl(entry.getValue())) {
                 throw new ConfigException(
-                        key.name() + ": the value must not contain line breaks or control characters");
+                        Phrase.of("{}: the value must not contain line breaks or control characters", key.name()),
+                        null);
             }
             ConfigValue<?> change = ConfigValue.parse(key, entry.getValue(), ConfigSource.RUN_TIME);
             ConfigSource source = startupValues.source(key);
             if (source.overridesSavedChanges() && !startupValues.text(key).equals(change.text())) {
-                throw new ConfigException(key.name() + ": the change would be lost at the next start, because " + source
-                        + " has priority; change or remove it, and restart the name server");
+                throw new ConfigException(
+                        Phrase.of(
+                                "{}: the change would be lost at the next start, because {} has priority; change or remove it, and restart the name server",
+                                key.name(),
+                                source.phrase()),
+                        null);
             }
             changes.put(key.name(), change);
         }
@@ -173,7 +183,7 @@ public final class DynamicConfig implements AutoCloseable {
     private SortedMap<String, String> apply(Map<String, ConfigValue<?>> changes) throws ConfigException {
         Optional<String> foreign = ownership.whyForeign();
         if (foreign.isPresent()) {
-            throw new ConfigException("the settings could not be saved, nothing was changed: " + foreign.get());
+            throw notSaved(foreign.get(), null);
         }
         NamesrvConfig next = current.with(changes);
         SortedMap<String, String> texts = new TreeMap<>();
@@ -183,13 +193,19 @@ public final class DynamicConfig implements AutoCloseable {
             lock.requireWritable();
             PropertiesFile.save(file, texts);
         } catch (IOException e) {
-            throw new ConfigException("the settings could not be saved, nothing was changed: " + e.getMessage(), e);
+            throw notSaved(String.valueOf(e.getMessage()), e);
         }
         if (mayClaim) {
             ownership.claim();
         }
         publish(next);
         return texts;
+    }
+
+    private static ConfigException notSaved(String reason, @Nullable IOException cause) {
+        return new ConfigException(
+                Phrase.of("the settings could not be saved, nothing was changed: {}", ForeignMessages.toPhrase(reason)),
+                cause);
     }
 
     private void publish(NamesrvConfig next) {

@@ -4,6 +4,8 @@ import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.time.Duration;
 
 /**
@@ -21,24 +23,24 @@ public final class ConnectionLimitEventListener implements ConnectionListener {
     @Override
     public void closed(Connection connection, CloseReason reason) {
         if (reason == CloseReason.LIMIT || reason == CloseReason.SLOW_READER) {
-            record("connection closed, reason: " + reason, connection.remote());
+            record(Phrase.of("connection closed, reason: {}", reason), connection.remote());
         }
     }
 
     @Override
     public void rejected(String remote, String limit) {
-        record("connection rejected, limit: " + limit, remote);
+        record(Phrase.of("connection rejected, limit: {}", limit), remote);
     }
 
     @Override
     public void throttled(Connection connection, String cause) {
-        record("requests delayed or skipped: " + cause, connection.remote());
+        record(Phrase.of("requests delayed or skipped: {}", ForeignMessages.toPhrase(cause)), connection.remote());
     }
 
-    private void record(String description, String remote) {
+    private void record(Phrase description, String remote) {
         int suppressed = limiter.tryAcquire();
         if (suppressed >= 0) {
-            String text = description + (suppressed > 0 ? ", and " + suppressed + " others" : "");
+            Phrase text = suppressed > 0 ? Phrase.of("{}, and {} others", description, suppressed) : description;
             eventLog.record(EventDetails.of(EventType.LIMIT_HIT, text).by(remote));
         }
     }

@@ -2,7 +2,10 @@ package io.namesrv.server.event;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.server.event.EventDetails.Member;
+import io.namesrv.server.json.Phrase;
+import io.namesrv.server.json.RecordJson.Inline;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,7 +33,8 @@ public record Event(long seq, Instant at, EventDetails details) {
             Optional<QueueData> queues,
             Optional<String> zone,
             Optional<Instant> lastSeen,
-            Optional<Boolean> outOfService) {
+            Optional<Boolean> outOfService,
+            @Inline Optional<Translatable> withPhrase) {
 
         /** Returns the texts that a search examines: names, addresses and the description. */
         public Stream<String> searchableTexts() {
@@ -43,8 +47,8 @@ public record Event(long seq, Instant at, EventDetails details) {
             return broker.map(name -> name + id.map(number -> "/" + number).orElse(""));
         }
 
-        /** Returns the event; empty if this release does not know its kind. */
-        public Optional<Event> toEvent() {
+        /** Returns the event with its {@linkplain EventDetails#parts parts}; empty if this release does not know its kind. */
+        public Optional<Event> toEvent(List<Object> parts) {
             return EventType.of(kind)
                     .map(type -> new EventDetails(
                             type,
@@ -60,13 +64,25 @@ public record Event(long seq, Instant at, EventDetails details) {
                             topic.orElse(null),
                             peer.orElse(null),
                             text,
+                            parts,
                             reason.orElse(null),
                             queues.orElse(null)))
                     .map(details -> new Event(seq, at, details));
         }
     }
 
+    public record Translatable(Phrase phrase) {}
+
     public Json toJson() {
+        return toJson(Optional.empty());
+    }
+
+    /** Like {@link #toJson()}, with the phrase for the console. */
+    public Json toTranslatableJson() {
+        return toJson(Optional.of(new Translatable(details.phrase())));
+    }
+
+    private Json toJson(Optional<Translatable> phrase) {
         Optional<Member> member = Optional.ofNullable(details.member());
         return new Json(
                 seq,
@@ -83,6 +99,7 @@ public record Event(long seq, Instant at, EventDetails details) {
                 Optional.ofNullable(details.queues()),
                 member.map(Member::zone),
                 member.map(Member::lastSeen),
-                member.map(Member::outOfService).filter(Boolean::booleanValue));
+                member.map(Member::outOfService).filter(Boolean::booleanValue),
+                phrase);
     }
 }

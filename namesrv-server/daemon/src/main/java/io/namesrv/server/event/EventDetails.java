@@ -2,7 +2,9 @@ package io.namesrv.server.event;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.QueueData;
+import io.namesrv.server.json.Phrase;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param broker the name of the broker group
  * @param peer the source of the event: an address, {@code scanner}, or the name of another component
  * @param text a description in plain English
+ * @param parts the {@linkplain Phrase#toParts phrase} of the text; empty in the events of older releases
  * @param reason why a broker or a topic was removed
  * @param queues the queues of the topic as its broker declared them
  */
@@ -23,6 +26,7 @@ public record EventDetails(
         @Nullable String topic,
         @Nullable String peer,
         String text,
+        List<Object> parts,
         @Nullable String reason,
         @Nullable QueueData queues) {
 
@@ -60,7 +64,15 @@ public record EventDetails(
         topic = truncate(topic);
         peer = truncate(peer);
         reason = truncate(reason);
+        parts = text.length() > TEXT_MAX ? List.of() : parts;
         text = Objects.requireNonNull(truncate(text));
+    }
+
+    /** Returns the text as a phrase. */
+    public Phrase phrase() {
+        return Phrase.fromParts(parts)
+                .filter(phrase -> phrase.text().equals(text))
+                .orElseGet(() -> OldEventTexts.toPhrase(kind, text));
     }
 
     private static @Nullable String truncate(@Nullable String text) {
@@ -78,8 +90,9 @@ public record EventDetails(
     }
 
     /** Creates the details of an event that concerns the whole server. */
-    public static EventDetails of(EventType kind, String text) {
-        return new EventDetails(kind, null, null, null, null, null, text, null, null);
+    public static EventDetails of(EventType kind, Phrase description) {
+        return new EventDetails(
+                kind, null, null, null, null, null, description.text(), description.toParts(), null, null);
     }
 
     /** Returns a copy with the given broker. */
@@ -102,31 +115,32 @@ public record EventDetails(
     }
 
     private EventDetails broker(String clusterName, String name, Member affected) {
-        return new EventDetails(kind, clusterName, name, affected, topic, peer, text, reason, queues);
+        return new EventDetails(kind, clusterName, name, affected, topic, peer, text, parts, reason, queues);
     }
 
     /** Returns a copy with the given broker group. */
     public EventDetails group(String name) {
-        return new EventDetails(kind, cluster, name, member, topic, peer, text, reason, queues);
+        return new EventDetails(kind, cluster, name, member, topic, peer, text, parts, reason, queues);
     }
 
     /** Returns a copy with the given topic. */
     public EventDetails topic(String name) {
-        return new EventDetails(kind, cluster, broker, member, name, peer, text, reason, queues);
+        return new EventDetails(kind, cluster, broker, member, name, peer, text, parts, reason, queues);
     }
 
     /** Returns a copy with the given queues of a topic, and with their broker group. */
     public EventDetails queues(String clusterName, QueueData declared) {
-        return new EventDetails(kind, clusterName, declared.brokerName(), member, topic, peer, text, reason, declared);
+        return new EventDetails(
+                kind, clusterName, declared.brokerName(), member, topic, peer, text, parts, reason, declared);
     }
 
     /** Returns a copy with the given reason for a removal. */
     public EventDetails because(String cause) {
-        return new EventDetails(kind, cluster, broker, member, topic, peer, text, cause, queues);
+        return new EventDetails(kind, cluster, broker, member, topic, peer, text, parts, cause, queues);
     }
 
     /** Returns a copy with the given source. */
     public EventDetails by(String source) {
-        return new EventDetails(kind, cluster, broker, member, topic, source, text, reason, queues);
+        return new EventDetails(kind, cluster, broker, member, topic, source, text, parts, reason, queues);
     }
 }

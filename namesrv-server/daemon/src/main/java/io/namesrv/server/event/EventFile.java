@@ -44,8 +44,8 @@ public final class EventFile {
 
     private static final String LINE_START = "{\"seq\":";
 
-    /** A line of the file. Earlier releases did not write {@code server}. */
-    private record Line(@Inline Event.Json event, Optional<String> server) {}
+    /** A line of the file. Earlier releases did not write {@code server} and {@code parts}, and ignore them. */
+    private record Line(@Inline Event.Json event, Optional<String> server, List<Object> parts) {}
 
     private final String server;
     private final Clock clock;
@@ -63,7 +63,8 @@ public final class EventFile {
     }
 
     String format(Event event) {
-        return RecordJson.toText(new Line(event.toJson(), Optional.of(server)));
+        return RecordJson.toText(
+                new Line(event.toJson(), Optional.of(server), event.details().parts()));
     }
 
     /**
@@ -148,7 +149,7 @@ public final class EventFile {
             return RecordJson.parse(text.substring(start))
                     .map(json -> RecordJson.read(json, Line.class))
                     .filter(line -> line.server().orElse(server).equals(server))
-                    .flatMap(line -> line.event().toEvent());
+                    .flatMap(line -> line.event().toEvent(line.parts()));
         } catch (RecordJson.ShapeException ignored) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package io.namesrv.server.file;
 
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -39,16 +41,18 @@ public final class DataFileLock implements AutoCloseable {
     private record Held(FileChannel channel, Path path, Optional<Object> identity) {}
 
     private final Path file;
-    private final String advice;
+    private final String key;
+    private final Phrase consequence;
     private final boolean needed;
     private @Nullable Held held;
-    private volatile Optional<String> readOnlyReason = Optional.empty();
-    private volatile Optional<String> failure = Optional.empty();
+    private volatile Optional<Phrase> readOnlyReason = Optional.empty();
+    private volatile Optional<Phrase> failure = Optional.empty();
     private boolean closed;
 
-    private DataFileLock(Path file, String advice, boolean needed) {
+    private DataFileLock(Path file, String key, Phrase consequence, boolean needed) {
         this.file = file;
-        this.advice = advice;
+        this.key = key;
+        this.consequence = consequence;
         this.needed = needed;
     }
 
@@ -58,23 +62,20 @@ public final class DataFileLock implements AutoCloseable {
      * @param key the setting that contains the path
      * @param consequence the part of the warning that describes what does not work while another server holds the lock
      */
-    public static DataFileLock tryLock(Path file, String key, String consequence) {
+    public static DataFileLock tryLock(Path file, String key, Phrase consequence) {
         DataFileLock lock = ofUnlocked(file, key, consequence);
         lock.acquire();
         return lock;
     }
 
     /** Like {@link #tryLock}, but locks the file only before the first write. */
-    public static DataFileLock ofUnlocked(Path file, String key, String consequence) {
-        return new DataFileLock(
-                file,
-                consequence + "; set " + key + " to another path, or stop the other name server and restart this one",
-                true);
+    public static DataFileLock ofUnlocked(Path file, String key, Phrase consequence) {
+        return new DataFileLock(file, key, consequence, true);
     }
 
     /** Returns an instance without a lock, for a file that this server does not use. */
     public static DataFileLock none() {
-        return new DataFileLock(Path.of(""), "", false);
+        return new DataFileLock(Path.of(""), "", Phrase.literal(""), false);
     }
 
     private void acquire() {
@@ -91,7 +92,8 @@ public final class DataFileLock implements AutoCloseable {
                         file,
                         FileOperations.reason(e));
             }
-            failure = Optional.of("cannot write next to " + file + ": " + FileOperations.reason(e));
+            failure = Optional.of(
+                    Phrase.of("cannot write next to {}: {}", file, ForeignMessages.toPhrase(FileOperations.reason(e))));
         }
     }
 
@@ -135,16 +137,21 @@ public final class DataFileLock implements AutoCloseable {
         return new String(content.array(), 0, content.position(), StandardCharsets.US_ASCII).strip();
     }
 
-    private String describeConflict(FileChannel channel) throws IOException {
+    private Phrase describeConflict(FileChannel channel) throws IOException {
         String pid = readStart(channel);
-        String owner = pid.matches("[0-9]+") ? "process " + pid : "another name server";
-        return owner + " also uses " + file + ": " + advice;
+        Phrase owner = pid.matches("[0-9]+") ? Phrase.of("process {}", pid) : Phrase.of("another name server");
+        return Phrase.of(
+                "{} also uses {}: {}; set {} to another path, or stop the other name server and restart this one",
+                owner,
+                file,
+                consequence,
+                key);
     }
 
     /** Logs a single warning for all files that another server has locked. */
     public static void warn(List<DataFileLock> locks) {
         String reasons =
-                locks.stream().flatMap(lock -> lock.readOnlyReason.stream()).collect(Collectors.joining("; "));
+                locks.stream().flatMap(lock -> lock.whyReadOnly().stream()).collect(Collectors.joining("; "));
         if (!reasons.isEmpty()) {
             log.warn("{}", reasons);
         }
@@ -154,11 +161,16 @@ public final class DataFileLock implements AutoCloseable {
      * Returns why this server must not write the file, and how to solve the problem; empty if it may write the file.
      */
     public Optional<String> whyReadOnly() {
+        return readOnlyReason.map(Phrase::text);
+    }
+
+    /** Like {@link #whyReadOnly}, for the console. */
+    public Optional<Phrase> conflict() {
         return readOnlyReason;
     }
 
     /** Returns why writes would fail: another server has the lock, or the last attempt to create it has failed. */
-    public Optional<String> problem() {
+    public Optional<Phrase> problem() {
         return readOnlyReason.or(() -> failure);
     }
 
@@ -176,7 +188,7 @@ public final class DataFileLock implements AutoCloseable {
             acquire();
         }
         if (readOnlyReason.isPresent()) {
-            throw new IOException(readOnlyReason.get());
+            throw new IOException(readOnlyReason.get().text());
         }
     }
 

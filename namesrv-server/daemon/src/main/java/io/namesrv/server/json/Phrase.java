@@ -58,6 +58,11 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
         };
     }
 
+    /** Returns the texts of all literals in this phrase, at any depth. */
+    public Stream<String> literals() {
+        return pattern.isEmpty() ? Stream.of(text) : values.stream().flatMap(Phrase::literals);
+    }
+
     /** Returns a copy with converted literals, for example with their control characters escaped. */
     public Phrase mapLiterals(UnaryOperator<String> converter) {
         return pattern.map(known -> of(
@@ -66,6 +71,40 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
                                 .map(value -> value.mapLiterals(converter))
                                 .toArray()))
                 .orElseGet(() -> literal(converter.apply(text)));
+    }
+
+    /**
+     * Returns a compact form for memory and files: the pattern, followed by a text for each literal and a list for each
+     * nested phrase. A literal has no parts.
+     */
+    public List<Object> toParts() {
+        return Stream.<Object>concat(
+                        pattern.stream(),
+                        values.stream().map(value -> value.pattern.isEmpty() ? value.text : value.toParts()))
+                .toList();
+    }
+
+    /** Reads a result of {@link #toParts}; empty if the parts are no phrase. */
+    public static Optional<Phrase> fromParts(List<?> parts) {
+        if (parts.isEmpty() || !(parts.get(0) instanceof String pattern)) {
+            return Optional.empty();
+        }
+        Object[] values = parts.stream()
+                .skip(1)
+                .flatMap(part -> part instanceof List<?> nested ? fromParts(nested).stream() : Stream.ofNullable(part))
+                .toArray();
+        int placeholders = (pattern.length() - pattern.replace(PLACEHOLDER, "").length()) / PLACEHOLDER.length();
+        return values.length == placeholders ? Optional.of(of(pattern, values)) : Optional.empty();
+    }
+
+    /** Returns "1 topic" or "2 topics". */
+    public static Phrase topics(long count) {
+        return count == 1 ? Phrase.of("1 topic") : Phrase.of("{} topics", count);
+    }
+
+    /** Returns "1 broker" or "2 brokers". */
+    public static Phrase brokers(long count) {
+        return count == 1 ? Phrase.of("1 broker") : Phrase.of("{} brokers", count);
     }
 
     /** Describes how long ago something happened. */

@@ -3,6 +3,8 @@ package io.namesrv.server.wiring;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.Quarantine;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.observe.status.HealthChecks;
 import io.namesrv.server.observe.status.HealthChecks.HealthCheck;
@@ -40,16 +42,18 @@ final class Fallbacks {
         List<HealthCheck> checks = new ArrayList<>();
         List<Path> damaged = List.copyOf(damagedFiles);
         if (!damaged.isEmpty()) {
-            checks.add(failed(HealthChecks.FILES, "damaged and moved aside: " + damaged));
+            checks.add(failed(HealthChecks.FILES, Phrase.of("damaged and moved aside: {}", damaged)));
         }
         if ("Linux".equals(System.getProperty("os.name")) && !Epoll.isAvailable()) {
             checks.add(failed(
                     "transport",
-                    "cut links are not detected and systemd is not notified, because epoll is unavailable: "
-                            + Epoll.unavailabilityCause().getMessage()));
+                    Phrase.of(
+                            "cut links are not detected and systemd is not notified, because epoll is unavailable: {}",
+                            ForeignMessages.toPhrase(
+                                    String.valueOf(Epoll.unavailabilityCause().getMessage())))));
         }
-        unwritableLogs.ifPresent(
-                directory -> checks.add(failed("logs", "no log files are written; make " + directory + " writable")));
+        unwritableLogs.ifPresent(directory ->
+                checks.add(failed("logs", Phrase.of("no log files are written; make {} writable", directory))));
         state.dataFileLock().problem().ifPresent(problem -> checks.add(failed("kvConfigPath", problem)));
         state.snapshots().lock().problem().ifPresent(problem -> checks.add(failed("routeSnapshotDir", problem)));
         return checks;
@@ -63,7 +67,7 @@ final class Fallbacks {
         unwritableLogs = unwritableLogs.filter(directory -> !LogDirectory.tryOpenFiles(directory));
     }
 
-    private static HealthCheck failed(String name, String detail) {
+    private static HealthCheck failed(String name, Phrase detail) {
         return new HealthCheck(name, Severity.DEGRADED, false, detail);
     }
 }

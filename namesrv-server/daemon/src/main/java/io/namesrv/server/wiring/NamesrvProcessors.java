@@ -212,7 +212,7 @@ final class NamesrvProcessors {
                 context.dynamicConfig(),
                 access,
                 context.eventLog(),
-                state.dataFileLock().whyReadOnly());
+                state.dataFileLock().conflict());
         table.register(RequestCode.GET_KV_CONFIG, kv::getKVConfig, executors.routes())
                 .register(RequestCode.GET_KVLIST_BY_NAMESPACE, kv::getKVListByNamespace, executors.routes())
                 .async(RequestCode.PUT_KV_CONFIG, operatorChange(kv::putKVConfig), executors.bulk())
@@ -242,7 +242,7 @@ final class NamesrvProcessors {
                 context.eventLog(),
                 context.readinessState()::port,
                 state.fileWriter(),
-                state.dataFileLock().whyReadOnly());
+                state.dataFileLock().conflict());
         table.async(RequestCode.UPDATE_NAMESRV_CONFIG, operatorChange(settings::updateNamesrvConfig), bulk)
                 .register(RequestCode.GET_NAMESRV_CONFIG, peerQueries.orElse(settings::getNamesrvConfig), bulk);
         return settings;

@@ -6,6 +6,7 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.file.DataFileLock;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.BuildInfo;
 import io.namesrv.server.process.HostName;
 import io.namesrv.server.route.kv.KVConfigFile;
@@ -51,7 +52,7 @@ public record PersistentState(
         DataFileLock dataFileLock = DataFileLock.tryLock(
                 config.get(ConfigKeys.KV_CONFIG_PATH),
                 "kvConfigPath",
-                "settings and key/value settings cannot be changed");
+                Phrase.of("settings and key/value settings cannot be changed"));
         lifecycle.add("data file lock", dataFileLock);
         lifecycle.add("settings file lock", context.dynamicConfig());
         SnapshotOwnership ownership = lockSnapshot(config);
@@ -83,7 +84,9 @@ public record PersistentState(
         Path directory = config.get(ConfigKeys.ROUTE_SNAPSHOT_DIR);
         DataFileLock lock = config.get(ConfigKeys.ROUTE_SNAPSHOT_ENABLE)
                 ? DataFileLock.tryLock(
-                        directory.resolve("routes"), "routeSnapshotDir", "route snapshots are neither read nor written")
+                        directory.resolve("routes"),
+                        "routeSnapshotDir",
+                        Phrase.of("route snapshots are neither read nor written"))
                 : DataFileLock.none();
         // Machines and containers that share a volume can differ only in their host name.
         String server = HostName.find().orElse("") + "/" + config.get(ConfigKeys.BIND_ADDRESS) + ":"

@@ -12,6 +12,7 @@ import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.event.ConnectionLimitEventListener;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.metrics.ConnectionMetrics;
 import io.namesrv.server.request.access.AddressAllowlists;
@@ -123,7 +124,8 @@ public record RemotingModule(
             routeModule.watchers().onViewsChanged();
             context.eventLog()
                     .record(EventDetails.of(
-                            EventType.VIEWS_RELOADED, "views: " + views.all().size()));
+                            EventType.VIEWS_RELOADED,
+                            Phrase.of("views: {}", views.all().size())));
         }));
     }
 }

@@ -7,6 +7,7 @@ import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.TestConfig;
 import io.namesrv.server.config.TlsSettings;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.event.OldEventTexts;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -34,7 +34,7 @@ class ConsoleTextsTest {
     private static final String DIAGNOSES = "chinese-diagnoses.js";
     private static final String API = "chinese-api.js";
     private static final String SETTINGS = "chinese-settings.js";
-    private static final String DETAILS = "chinese-details.js";
+    private static final String SERVER = "chinese-server.js";
     private static final String JAVA_STRING = "\"((?:[^\"\\\\]|\\\\.)*+)\"";
     private static final String TAGGED_TEXT = "(?<=[ (\\[])t`([^`]*)`";
     private static final String VALUE = "\\$\\{([^{}]|\\{[^{}]*})*}";
@@ -58,6 +58,7 @@ class ConsoleTextsTest {
         String code = javaCode().replaceAll("(?<!\\\\)\"\\s*\\+\\s*\"", "");
         Set<String> texts = new HashSet<>();
         find("\\bPhrase\\s*\\.of\\(\\s*" + JAVA_STRING, code).forEach(text -> texts.add(text.replace("\\\"", "\"")));
+        texts.addAll(OldEventTexts.RECOGNIZER.patterns());
         Stream.of(Advice.values()).map(Advice::text).forEach(texts::add);
         for (CheckName check : CheckName.values()) {
             texts.add(CheckDescription.of(check).meaning());
@@ -67,37 +68,11 @@ class ConsoleTextsTest {
         assertThat(find("\\bPhrase\\s*\\.of\\(\\s*+(?!" + JAVA_STRING.replace("((", "(?:(") + "\\s*[,)])(.*)", code))
                 .as("patterns that are not literals")
                 .isEmpty();
-        assertThat(Stream.concat(translations(DIAGNOSES).keySet().stream(), translations(API).keySet().stream()))
-                .containsExactlyInAnyOrderElementsOf(texts);
-    }
-
-    /** Checks the string literals in the texts of events, which the server often joins from several parts. */
-    @Test
-    void every_text_of_an_event_has_a_translation() throws IOException {
-        String statement = "((?:" + JAVA_STRING.replace("((", "(?:(") + "|[^;\"])*+);";
-        String keys = String.join("\n", translations(DETAILS).keySet());
-        List<String> parts = new ArrayList<>();
-        for (String file : javaFiles(Path.of("")).stream()
-                .filter(code -> code.contains("EventType."))
-                .toList()) {
-            find("(?:\\(\\s*EventType\\.\\w+,|String text =)" + statement, file)
-                    .flatMap(expression -> find(JAVA_STRING, expression.replaceAll("(?s)\\.(by|because)\\(.*", "")))
-                    .forEach(literal -> parts.add(literal.strip()));
+        List<String> translated = new ArrayList<>();
+        for (String file : List.of(DIAGNOSES, API, SERVER)) {
+            translated.addAll(translations(file).keySet());
         }
-
-        assertThat(parts).contains("does not respond", "brokers are overdue, eviction is delayed by 30 s");
-        assertThat(parts)
-                .filteredOn(part -> !part.matches("\\w+=") && !keys.contains(part))
-                .isEmpty();
-    }
-
-    @Test
-    void every_reason_for_a_busy_server_has_a_translation() throws IOException {
-        String keys = String.join("\n", translations(DETAILS).keySet());
-
-        assertThat(find("new RejectedExecutionException\\([^\";]*" + JAVA_STRING, javaCode()))
-                .isNotEmpty()
-                .allSatisfy(text -> assertThat(keys).contains(text));
+        assertThat(translated).containsExactlyInAnyOrderElementsOf(texts);
     }
 
     @Test
@@ -109,28 +84,8 @@ class ConsoleTextsTest {
         assertThat(translations(SETTINGS).keySet()).containsExactlyInAnyOrderElementsOf(texts);
     }
 
-    /** The server joins these texts from parts, so the test searches its string literals for each part. */
-    @Test
-    void every_translated_detail_occurs_in_the_server() throws IOException {
-        String sources = (javaCode()
-                        + javaCode(Path.of("../../namesrv-core"))
-                        + javaCode(Path.of("../../namesrv-remoting")))
-                .replaceAll("\"\\s*\\+\\s*\"", "");
-
-        // Comments and characters are matched too, so that their quotes do not start a string.
-        String code = find("//.*|(?s:/\\*.*?\\*/)|'\\\\?.'|" + JAVA_STRING, sources)
-                .filter(Objects::nonNull)
-                .collect(Collectors.joining("\n"));
-
-        assertThat(translations(DETAILS).keySet().stream()
-                        .flatMap(key -> Stream.of(key.split("\\{}|: |(?<=[A-Z]), |(?<==)| (?=\\w+=)", -1)))
-                        .map(part -> part.strip().replaceFirst("s$", ""))
-                        .filter(part -> !code.contains(part)))
-                .isEmpty();
-    }
-
     @ParameterizedTest
-    @ValueSource(strings = {DIAGNOSES, API})
+    @ValueSource(strings = {DIAGNOSES, API, SERVER})
     void text_in_two_dictionaries_has_one_translation(String file) throws IOException {
         Map<String, String> texts = translations(TEXTS);
 
@@ -147,7 +102,7 @@ class ConsoleTextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {TEXTS, DIAGNOSES, API, SETTINGS, DETAILS})
+    @ValueSource(strings = {TEXTS, DIAGNOSES, API, SETTINGS, SERVER})
     void translations_have_full_width_punctuation(String file) throws IOException {
         assertThat(translations(file).values())
                 .noneMatch(Pattern.compile("[,;:.]( |$)|[,;:.(]\\p{IsHan}|\\p{IsHan}[,;:.()]")
@@ -155,7 +110,7 @@ class ConsoleTextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {TEXTS, DIAGNOSES, API, SETTINGS, DETAILS})
+    @ValueSource(strings = {TEXTS, DIAGNOSES, API, SETTINGS, SERVER})
     void translations_contain_each_value_once(String file) throws IOException {
         assertThat(translations(file))
                 .allSatisfy((english, chinese) -> assertThat(find("\\{(\\d*)}", chinese))
@@ -190,21 +145,13 @@ class ConsoleTextsTest {
     }
 
     private static String javaCode() throws IOException {
-        return javaCode(Path.of(""));
-    }
-
-    private static String javaCode(Path module) throws IOException {
-        return String.join("", javaFiles(module));
-    }
-
-    private static List<String> javaFiles(Path module) throws IOException {
-        List<String> code = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(module.resolve("src/main/java"))) {
+        StringBuilder code = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                code.add(Files.readString(file));
+                code.append(Files.readString(file));
             }
         }
-        return code;
+        return code.toString();
     }
 
     private static String code() throws IOException {

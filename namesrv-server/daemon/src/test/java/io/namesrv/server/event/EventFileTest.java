@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -18,6 +19,8 @@ import java.util.stream.LongStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EventFileTest {
     private final EventFile format = new EventFile("0.0.0.0:9876", Clock.systemUTC(), new FakeMonotonicClock());
@@ -29,7 +32,7 @@ class EventFileTest {
         return new Event(
                 seq,
                 Instant.ofEpochMilli(1_700_000_000_123L),
-                EventDetails.of(EventType.TOPIC_DELETED, "{\"seq\":9}")
+                EventDetails.of(EventType.TOPIC_DELETED, Phrase.literal("{\"seq\":9}"))
                         .topic("t")
                         .queues("c", new QueueData("b", 1, 2, 6, 0))
                         .because("deleted")
@@ -87,5 +90,23 @@ class EventFileTest {
         assertThat(format.readTail(List.of(directory.resolve("missing"), archive)))
                 .isEmpty();
         assertThat(format.readTail(List.of(file(line(3)), archive))).containsExactly(event(3));
+    }
+
+    @Test
+    void phrase_is_restored_although_no_template_describes_it() {
+        Phrase phrase = Phrase.of("{} and {}", Phrase.topics(2), "a {} \"name\"");
+        Event event = new Event(1, Instant.EPOCH, EventDetails.of(EventType.LIMIT_HIT, phrase));
+
+        assertThat(format.parse(format.format(event)).orElseThrow().details().phrase())
+                .isEqualTo(phrase);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ",'parts':[]", ",'parts':[1]", ",'parts':['{} {}',[]]", ",'parts':['another text']"})
+    void event_without_usable_parts_is_translated_by_its_text(String parts) {
+        String line = "{'seq':1,'kind':'perm_wiped','text':'write permission of 2 topics removed'" + parts + "}";
+
+        assertThat(format.parse(line.replace('\'', '"')).orElseThrow().details().phrase())
+                .isEqualTo(Phrase.of("write permission of {} removed", Phrase.topics(2)));
     }
 }

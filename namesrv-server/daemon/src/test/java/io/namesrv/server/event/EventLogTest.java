@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,7 +20,7 @@ class EventLogTest {
 
     private void record(String... texts) {
         for (String text : texts) {
-            eventLog.record(EventDetails.of(EventType.KV_CHANGED, text));
+            eventLog.record(EventDetails.of(EventType.KV_CHANGED, Phrase.literal(text)));
         }
     }
 
@@ -74,7 +75,7 @@ class EventLogTest {
                 EventType.KV_CHANGED, event -> received.add(event.details().text()));
 
         record("a", "b");
-        eventLog.record(EventDetails.of(EventType.CLOCK_JUMP, "c"));
+        eventLog.record(EventDetails.of(EventType.CLOCK_JUMP, Phrase.literal("c")));
 
         assertThat(received).containsExactly("a", "b");
     }
@@ -98,9 +99,10 @@ class EventLogTest {
 
     @Test
     void event_is_one_line_of_json() {
-        eventLog.record(EventDetails.of(EventType.BROKER_REGISTERED, "line\nbreak \"quoted\" \u0007 \u2028")
-                .broker("c\n1", "b1", 0, "10.0.0.1:1")
-                .by("peer"));
+        eventLog.record(
+                EventDetails.of(EventType.BROKER_REGISTERED, Phrase.literal("line\nbreak \"quoted\" \u0007 \u2028"))
+                        .broker("c\n1", "b1", 0, "10.0.0.1:1")
+                        .by("peer"));
 
         String line = RecordJson.toText(eventLog.after(0, 1).get(0).toJson());
 
@@ -133,7 +135,7 @@ class EventLogTest {
     @Test
     void event_with_very_long_names_counts_as_several() {
         EventLog small = new EventLog(7, Clock.systemUTC());
-        EventDetails usual = EventDetails.of(EventType.BROKER_REGISTERED, "registered");
+        EventDetails usual = EventDetails.of(EventType.BROKER_REGISTERED, Phrase.literal("registered"));
         EventDetails large = usual.broker("c".repeat(512), "b".repeat(512), 0, "a:1");
 
         List.of(large, large, usual, large).forEach(small::record);
@@ -143,7 +145,7 @@ class EventLogTest {
 
     @Test
     void long_texts_are_truncated() {
-        EventDetails details = EventDetails.of(EventType.BROKER_REFUSED, "t".repeat(10_000))
+        EventDetails details = EventDetails.of(EventType.BROKER_REFUSED, Phrase.literal("t".repeat(10_000)))
                 .broker("c".repeat(10_000), "b", 0, "a")
                 .by("p");
 
@@ -166,8 +168,8 @@ class EventLogTest {
         long future = NOW.toEpochMilli() + 1000;
 
         eventLog.restore(List.of(
-                new Event(5, NOW, EventDetails.of(EventType.KV_CHANGED, "a")),
-                new Event(future, NOW, EventDetails.of(EventType.KV_CHANGED, "b"))));
+                new Event(5, NOW, EventDetails.of(EventType.KV_CHANGED, Phrase.literal("a"))),
+                new Event(future, NOW, EventDetails.of(EventType.KV_CHANGED, Phrase.literal("b")))));
         record("c");
 
         assertThat(received).hasSize(1);
@@ -185,8 +187,8 @@ class EventLogTest {
         Event event = new Event(
                 1,
                 Instant.EPOCH,
-                new EventDetails(EventType.BROKER_EVICTED, "c1", "b1", member, null, null, "", null, null));
+                new EventDetails(EventType.BROKER_EVICTED, "c1", "b1", member, null, null, "", List.of(), null, null));
 
-        assertThat(event.toJson().toEvent()).contains(event);
+        assertThat(event.toJson().toEvent(event.details().parts())).contains(event);
     }
 }

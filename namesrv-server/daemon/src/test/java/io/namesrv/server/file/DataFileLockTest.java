@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.core.testing.NeedsPosix;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -23,9 +24,11 @@ final class DataFileLockTest {
     @Test
     void second_lock_is_read_only_until_the_first_is_released() throws Exception {
         Path file = home.resolve("data/kvConfig.json");
-        try (DataFileLock first = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock first =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(first.whyReadOnly()).isEmpty();
-            try (DataFileLock second = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+            try (DataFileLock second =
+                    DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
                 assertThat(second.whyReadOnly())
                         .contains("process " + ProcessHandle.current().pid() + " also uses " + file
                                 + ": nothing is written here; set kvConfigPath to another path, or stop the other"
@@ -33,7 +36,8 @@ final class DataFileLockTest {
             }
         }
 
-        try (DataFileLock third = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock third =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(third.whyReadOnly()).isEmpty();
         }
     }
@@ -42,7 +46,8 @@ final class DataFileLockTest {
     @NeedsPosix
     void lock_file_contains_the_process_id_and_is_private() throws Exception {
         Path file = home.resolve("data/kvConfig.json");
-        try (DataFileLock lock = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock lock =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(lock.whyReadOnly()).isEmpty();
             Path lockFile = home.resolve("data/kvConfig.json.lock");
             assertThat(lockFile)
@@ -59,8 +64,10 @@ final class DataFileLockTest {
     void file_and_symbolic_link_share_the_lock() throws Exception {
         Path file = Files.createDirectory(home.resolve("data")).resolve("kvConfig.json");
         Path link = Files.createSymbolicLink(home.resolve("link.json"), file);
-        try (DataFileLock first = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here");
-                DataFileLock second = DataFileLock.tryLock(link, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock first =
+                        DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"));
+                DataFileLock second =
+                        DataFileLock.tryLock(link, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(first.whyReadOnly()).isEmpty();
             assertThat(second.whyReadOnly()).isPresent();
         }
@@ -71,7 +78,8 @@ final class DataFileLockTest {
         Path file = home.resolve("kvConfig.json");
         Files.writeString(home.resolve("kvConfig.json.lock"), "12345678901\n");
 
-        try (DataFileLock lock = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock lock =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(lock.whyReadOnly()).isEmpty();
         }
     }
@@ -80,8 +88,8 @@ final class DataFileLockTest {
     void missing_lock_file_does_not_make_the_file_read_only() throws Exception {
         Path regularFile = Files.writeString(home.resolve("data"), "not a directory");
 
-        try (DataFileLock lock =
-                DataFileLock.tryLock(regularFile.resolve("kvConfig.json"), "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock lock = DataFileLock.tryLock(
+                regularFile.resolve("kvConfig.json"), "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(lock.whyReadOnly()).isEmpty();
         }
     }
@@ -90,8 +98,9 @@ final class DataFileLockTest {
     @Test
     void second_attempt_in_the_same_process_does_not_release_the_lock() throws Exception {
         Path file = home.resolve("kvConfig.json");
-        try (DataFileLock first = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
-            DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")
+        try (DataFileLock first =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
+            DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))
                     .close();
 
             assertThat(first.whyReadOnly()).isEmpty();
@@ -117,7 +126,8 @@ final class DataFileLockTest {
         private OtherProcess() {}
 
         public static void main(String[] args) {
-            DataFileLock lock = DataFileLock.tryLock(Path.of(args[0]), "kvConfigPath", "nothing is written here");
+            DataFileLock lock =
+                    DataFileLock.tryLock(Path.of(args[0]), "kvConfigPath", Phrase.literal("nothing is written here"));
             System.out.println(lock.whyReadOnly().isPresent() ? "read-only" : "locked");
         }
     }
@@ -130,8 +140,10 @@ final class DataFileLockTest {
         Path file = home.resolve("kvConfig.json");
         Files.createSymbolicLink(home.resolve("kvConfig.json.lock"), full);
 
-        try (DataFileLock first = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here");
-                DataFileLock second = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock first =
+                        DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"));
+                DataFileLock second =
+                        DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             assertThat(first.whyReadOnly()).isEmpty();
             assertThat(second.whyReadOnly())
                     .contains("another name server also uses " + file + ": nothing is written here; set kvConfigPath"
@@ -142,13 +154,15 @@ final class DataFileLockTest {
     @Test
     void write_locks_the_file_again_if_the_lock_file_was_deleted() throws Exception {
         Path file = home.resolve("kvConfig.json");
-        try (DataFileLock first = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock first =
+                DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             Files.delete(home.resolve("kvConfig.json.lock"));
             first.requireWritable();
             assertThat(home.resolve("kvConfig.json.lock")).exists();
 
             Files.delete(home.resolve("kvConfig.json.lock"));
-            try (DataFileLock second = DataFileLock.tryLock(file, "kvConfigPath", "nothing is written here")) {
+            try (DataFileLock second =
+                    DataFileLock.tryLock(file, "kvConfigPath", Phrase.literal("nothing is written here"))) {
                 assertThat(second.whyReadOnly()).isEmpty();
                 assertThatExceptionOfType(IOException.class)
                         .isThrownBy(first::requireWritable)
@@ -163,8 +177,10 @@ final class DataFileLockTest {
         Path device = home.resolve("null");
         try (ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
             socket.bind(UnixDomainSocketAddress.of(device));
-            try (DataFileLock first = DataFileLock.tryLock(device, "kvConfigPath", "nothing is written here");
-                    DataFileLock second = DataFileLock.tryLock(device, "kvConfigPath", "nothing is written here")) {
+            try (DataFileLock first =
+                            DataFileLock.tryLock(device, "kvConfigPath", Phrase.literal("nothing is written here"));
+                    DataFileLock second =
+                            DataFileLock.tryLock(device, "kvConfigPath", Phrase.literal("nothing is written here"))) {
                 assertThat(first.whyReadOnly()).isEmpty();
                 assertThat(second.whyReadOnly()).isEmpty();
             }

@@ -1,5 +1,6 @@
 package io.namesrv.system.browser;
 
+import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.TestBroker.master;
 import static io.namesrv.server.support.TestBroker.numbered;
@@ -9,6 +10,7 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,5 +103,41 @@ class LanguageBrowserTest {
         browser.open("#/checks");
         browser.awaitText("已跳过");
         assertThat(browser.text(".table td:nth-child(2)")).doesNotContainPattern(englishWords);
+    }
+
+    @Test
+    void empty_values_and_rejected_changes_are_translated() throws Exception {
+        for (String change : List.of("productEnvName=", "productEnvName=a", "listenPort=1", "evictionMisses=0")) {
+            daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body(change));
+        }
+        daemon.request(Request.putKey("n", "k", "v").without("value"));
+        browser.languages("zh-CN");
+
+        browser.open("#/events");
+
+        browser.awaitText(
+                "productEnvName 现为空，原为 center",
+                "productEnvName 现为 a，原为空",
+                "UPDATE_NAMESRV_CONFIG：listenPort：不能在运行时修改",
+                "evictionMisses: 0（应为 1..",
+                "缺少值");
+        assertThat(EnglishPhrases.in(browser)).isEmpty();
+    }
+
+    @Test
+    void rejected_registrations_are_translated() throws Exception {
+        daemon.with("brokerIdentity", "sticky").with("brokersMax", 1).restart();
+        daemon.register(master());
+        daemon.connect()
+                .requestAll(List.of(
+                        master().addr("10.0.0.9:10911").register(), numbered(2).register()));
+        browser.languages("zh-CN");
+
+        for (String address : List.of("#/events", "#/check/broker_rejected")) {
+            browser.open(address);
+
+            browser.awaitText("已达到 brokersMax 的上限 1");
+            assertThat(browser.text("main")).doesNotContain("“");
+        }
     }
 }

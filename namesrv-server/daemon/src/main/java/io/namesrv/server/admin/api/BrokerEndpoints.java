@@ -168,7 +168,7 @@ public final class BrokerEndpoints {
         Page<Broker> page = Pagination.page(
                 request, Pagination.sorted(request, brokers, ORDERS), broker -> toJson(broker, states), "q");
         List<Event.Json> gone = sources.removals().brokers().events().stream()
-                .map(Event::toJson)
+                .map(Event::toTranslatableJson)
                 .filter(event -> states.outageOf(
                                 event.broker().orElse(""), event.addr().orElse(""))
                         .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
@@ -220,7 +220,7 @@ public final class BrokerEndpoints {
     private List<Event.Json> lastEvents(String group) {
         List<Event.Json> groupEvents = eventLog.after(0, Integer.MAX_VALUE).stream()
                 .filter(event -> group.equals(event.details().broker()))
-                .map(Event::toJson)
+                .map(Event::toTranslatableJson)
                 .toList();
         return groupEvents.subList(Math.max(0, groupEvents.size() - EVENTS_MAX), groupEvents.size());
     }

@@ -52,7 +52,12 @@ public final class CheckEndpoints {
         }
     }
 
-    record FindingPage(@Inline Page<Item> page, String severity, String meaning, Optional<String> skipped) {}
+    record FindingPage(
+            @Inline Page<Item> page,
+            String severity,
+            String meaning,
+            Optional<String> skipped,
+            Optional<Phrase> skippedPhrase) {}
 
     /** The affected names of the selected findings, and the first of these findings. */
     record AffectedPage(@Inline Page<String> page, Optional<Item> finding) {}
@@ -83,7 +88,8 @@ public final class CheckEndpoints {
             CheckResult result = check.apply(window);
             Page<Item> page = Pagination.part(
                     request, result.findings().stream().map(Item::of).toList(), (int) result.total());
-            return AdminResponse.json(new FindingPage(page, result.severity(), result.meaning(), result.skipped()));
+            return AdminResponse.json(new FindingPage(
+                    page, result.severity(), result.meaning(), result.skipped(), result.skippedPhrase()));
         });
     }
 

@@ -80,7 +80,7 @@ public final class EventEndpoint {
                 .skip(offset)
                 .toList();
         List<Event.Json> page =
-                remaining.stream().limit(limit).map(Event::toJson).toList();
+                remaining.stream().limit(limit).map(Event::toTranslatableJson).toList();
         Optional<String> next = remaining.size() > limit
                 ? Optional.of(Long.toString(page.get(limit - 1).seq()))
                 : Optional.empty();
@@ -98,7 +98,8 @@ public final class EventEndpoint {
             note = Optional.of(new Note(note.map(text -> text.note() + "; ").orElse("") + "events before "
                     + RecordJson.format(oldest.get().at()) + " are not in memory, see namesrv_events.log"));
         }
-        return AdminResponse.json(new EventPage(new Page<>(page, matching.size(), next, note), first.map(Event::at), truncated));
+        return AdminResponse.json(
+                new EventPage(new Page<>(page, matching.size(), next, note), first.map(Event::at), truncated));
     }
 
     private static boolean hasOtherReason(Event event, Optional<String> wanted) {

@@ -218,7 +218,7 @@ public final class EventStreamEndpoint {
             if (missed > 0 || (stream.lastSentSeq > 0 && event.seq() != expected)) {
                 write(stream, frame("event: gap\ndata: ", new Gap(missed)));
             }
-            write(stream, frame("event: event\nid: " + event.seq() + "\ndata: ", event.toJson()));
+            write(stream, frame("event: event\nid: " + event.seq() + "\ndata: ", event.toTranslatableJson()));
             stream.lastSentSeq = event.seq();
         }
         stream.writing = true;

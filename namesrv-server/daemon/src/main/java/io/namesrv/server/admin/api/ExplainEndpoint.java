@@ -14,6 +14,7 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
@@ -36,13 +37,16 @@ import java.util.concurrent.CompletableFuture;
 
 /** The endpoint that explains the route of a topic: a verdict, the steps that lead to the response, and the response itself. */
 public final class ExplainEndpoint {
-    private static final String GROUP_MISSING = "no broker of this group is registered, its queues are omitted";
-    private static final String WRITE_STOP = "the master is silent; responses omit its write permission, except for"
-            + " order topics, static topics and the last writable group";
-    private static final String CREATED = "TBW102 is writable, so the first send creates the topic, unless the client"
-            + " uses gRPC or autoCreateTopicEnable was switched off later";
-    private static final String NOT_CREATED =
-            "sends do not create the topic, because TBW102 has no writable group (autoCreateTopicEnable)";
+    private static final Phrase GROUP_MISSING =
+            Phrase.of("no broker of this group is registered, its queues are omitted");
+    private static final Phrase WRITE_STOP =
+            Phrase.of("the master is silent; responses omit its write permission, except for"
+                    + " order topics, static topics and the last writable group");
+    private static final Phrase CREATED =
+            Phrase.of("TBW102 is writable, so the first send creates the topic, unless the client"
+                    + " uses gRPC or autoCreateTopicEnable was switched off later");
+    private static final Phrase NOT_CREATED =
+            Phrase.of("sends do not create the topic, because TBW102 has no writable group (autoCreateTopicEnable)");
 
     /** The explanation of a route. The parameters {@code body} and {@code route} add the last two members. */
     public record Explanation(
@@ -59,13 +63,13 @@ public final class ExplainEndpoint {
             @Inline Optional<Body> withBody,
             @Inline Optional<Details> withRoute) {}
 
-    public record Step(String step, boolean ok, Optional<String> broker, String text) {
-        Step(String step, boolean ok, String text) {
-            this(step, ok, Optional.empty(), text);
+    public record Step(String step, boolean ok, Optional<String> broker, String text, Phrase phrase) {
+        Step(String step, boolean ok, Phrase phrase) {
+            this(step, ok, Optional.empty(), phrase.text(), phrase);
         }
 
-        Step(String step, boolean ok, String broker, String text) {
-            this(step, ok, Optional.of(broker), text);
+        Step(String step, boolean ok, String broker, Phrase phrase) {
+            this(step, ok, Optional.of(broker), phrase.text(), phrase);
         }
     }
 
@@ -123,8 +127,8 @@ public final class ExplainEndpoint {
                         route,
                         response.view(),
                         ViewParameters.client(request).orElse(null));
-        String wait = "needWaitForService: route queries are rejected for another " + waitMillis + " ms";
-        steps.add(new Step("service", !waiting, waiting ? wait : "route queries are accepted"));
+        Phrase wait = Phrase.of("needWaitForService: route queries are rejected for another {} ms", waitMillis);
+        steps.add(new Step("service", !waiting, waiting ? wait : Phrase.of("route queries are accepted")));
         if (!views.all().isEmpty()) {
             steps.add(new Step("view", true, describeView(response.view(), views)));
         }
@@ -132,11 +136,13 @@ public final class ExplainEndpoint {
                 .topic(topic)
                 .ifPresentOrElse(
                         state -> explainRoute(steps, state, response.registeredRoute(), zone, response.view()),
-                        () -> steps.add(new Step("topic", false, "no broker has registered this topic")));
+                        () -> steps.add(new Step("topic", false, Phrase.of("no broker has registered this topic"))));
         int code = waiting ? 1 : response.code();
         Optional<String> remark = waiting ? Optional.of("name server not ready") : response.remark();
-        String summary = code == 0 ? "route with " + response.bytes() + " bytes" : remark.orElse(null);
-        steps.add(new Step("answer", code == 0, "code " + code + ", " + summary));
+        Phrase summary = code == 0
+                ? Phrase.of("route with {} bytes", response.bytes())
+                : ForeignMessages.toPhrase(remark.orElse(""));
+        steps.add(new Step("answer", code == 0, Phrase.of("code {}, {}", code, summary)));
         Optional<Body> body = request.parameter("body")
                 .map(requested -> new Body(code == 0 ? Optional.of(response.body()) : Optional.empty()));
         Optional<Details> details =
@@ -172,7 +178,9 @@ public final class ExplainEndpoint {
             Optional<String> zone,
             AddressView view) {
         steps.add(new Step(
-                "topic", true, "registered, broker groups: " + topic.queues().size()));
+                "topic",
+                true,
+                Phrase.of("registered, broker groups: {}", topic.queues().size())));
 
         GroupStates states = outages.states();
         for (TopicQueueEntry queue : topic.queues()) {
@@ -202,8 +210,8 @@ public final class ExplainEndpoint {
         boolean known = topic.queues().stream()
                 .flatMap(queue -> sources.routes().membersOfGroup(queue.brokerName()).stream())
                 .anyMatch(member -> member.zoneName().equalsIgnoreCase(zone));
-        String text = "the route contains only broker groups of zone " + zone + " and groups without a master";
-        return new Step("zone", known, known ? text : text + "; no broker of this topic is in this zone");
+        Phrase text = Phrase.of("the route contains only broker groups of zone {} and groups without a master", zone);
+        return new Step("zone", known, known ? text : Phrase.of("{}; no broker of this topic is in this zone", text));
     }
 
     private static void explainMembers(
@@ -214,34 +222,38 @@ public final class ExplainEndpoint {
         }
         members.forEach(member -> steps.add(explainMember(member, states)));
         if (!published) {
-            steps.add(new Step("group", false, broker, "no broker of this group is available, its queues are omitted"));
+            steps.add(new Step(
+                    "group", false, broker, Phrase.of("no broker of this group is available, its queues are omitted")));
         } else if (states.masterOf(broker).isEmpty()) {
-            steps.add(new Step("group", false, broker, "this group has no master"));
+            steps.add(new Step("group", false, broker, Phrase.of("this group has no master")));
         }
     }
 
     private static Step explainMember(BrokerLiveInfo member, GroupStates states) {
         String group = member.brokerName();
-        String name = "id " + member.brokerId() + " at " + member.brokerAddr();
+        long id = member.brokerId();
+        String address = member.brokerAddr();
         if (member.state() == BrokerState.NOT_AVAILABLE) {
-            return new Step("member", false, group, name + " is " + member.state() + ", omitted");
+            return new Step(
+                    "member", false, group, Phrase.of("id {} at {} is {}, omitted", id, address, member.state()));
         }
         return states.outageOf(group, member.brokerAddr())
                         .filter(Outage::isUnresponsive)
                         .isPresent()
-                ? new Step("member", false, group, name + " does not respond")
-                : new Step("member", true, group, name + " is " + member.state());
+                ? new Step("member", false, group, Phrase.of("id {} at {} does not respond", id, address))
+                : new Step("member", true, group, Phrase.of("id {} at {} is {}", id, address, member.state()));
     }
 
-    private static String describeView(AddressView selected, AddressViews views) {
-        StringBuilder text = new StringBuilder(
-                selected.isNone() ? "no address view applies" : "address view " + selected.name() + " applies");
+    private static Phrase describeView(AddressView selected, AddressViews views) {
+        Phrase text = selected.isNone()
+                ? Phrase.of("no address view applies")
+                : Phrase.of("address view {} applies", selected.name());
         // The ports of earlier views have priority over the address of a client.
-        views.all().stream()
+        return views.all().stream()
                 .takeWhile(view -> view.id() != selected.id())
-                .forEach(view -> view.port()
-                        .ifPresent(port -> text.append("; clients of port " + port + " get view " + view.name())));
-        return text.toString();
+                .flatMap(view -> view.port().stream()
+                        .mapToObj(port -> Phrase.of("clients of port {} get view {}", port, view.name())))
+                .reduce(text, (first, next) -> Phrase.of("{}; {}", first, next));
     }
 
     private void explainAddresses(List<Step> steps, List<BrokerLiveInfo> members, AddressView view) {
@@ -251,7 +263,7 @@ public final class ExplainEndpoint {
                     "address",
                     conflict.isEmpty() && view.addressOf(member).isPresent(),
                     member.brokerName(),
-                    conflict.orElse(member.brokerAddr() + " " + view.explain(member))));
+                    conflict.map(ForeignMessages::toPhrase).orElseGet(() -> view.explain(member))));
         }
     }
 
@@ -259,12 +271,14 @@ public final class ExplainEndpoint {
     private Step explainPermission(TopicQueueEntry queue, QueueData published) {
         QueueData declared = queue.declared();
         if (queue.isReadOnlyUnconfirmed()) {
-            String text = "permission " + published.perm() + ", not confirmed by the master";
+            Phrase text = Phrase.of("permission {}, not confirmed by the master", published.perm());
             return new Step("permission", false, published.brokerName(), text);
         }
         boolean unchanged = published.perm() == declared.perm();
-        String comparison = unchanged ? ", as declared by the broker" : " instead of the declared " + declared.perm();
-        return new Step("permission", unchanged, published.brokerName(), "permission " + published.perm() + comparison);
+        Phrase text = unchanged
+                ? Phrase.of("permission {}, as declared by the broker", published.perm())
+                : Phrase.of("permission {} instead of the declared {}", published.perm(), declared.perm());
+        return new Step("permission", unchanged, published.brokerName(), text);
     }
 
     private void explainOrderConf(List<Step> steps, String topic, boolean enabled) {
@@ -274,8 +288,8 @@ public final class ExplainEndpoint {
                     "order",
                     true,
                     enabled
-                            ? "clients use the order configuration: " + conf.get()
-                            : "the order configuration is omitted, orderMessageEnable is false"));
+                            ? Phrase.of("clients use the order configuration: {}", conf.get())
+                            : Phrase.of("the order configuration is omitted, orderMessageEnable is false")));
         }
     }
 }

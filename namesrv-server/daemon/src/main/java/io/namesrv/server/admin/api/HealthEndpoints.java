@@ -3,6 +3,7 @@ package io.namesrv.server.admin.api;
 import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.metrics.NamesrvMetrics;
 import io.namesrv.server.observe.status.HealthChecks;
 import io.namesrv.server.observe.status.HealthChecks.HealthCheck;
@@ -18,7 +19,7 @@ public final class HealthEndpoints {
     /** The health report. {@code status} is {@code ok}, {@code degraded} or {@code down}. */
     public record Health(String status, List<Outcome> checks) {}
 
-    public record Outcome(String name, boolean ok, String detail) {}
+    public record Outcome(String name, boolean ok, String detail, Phrase detailPhrase) {}
 
     record Loading(LoadProgress loading) {}
 
@@ -63,7 +64,11 @@ public final class HealthEndpoints {
         StringBuilder text = new StringBuilder();
         for (HealthCheck check : checks) {
             if (check.severity().compareTo(severity) <= 0 && (request.has("verbose") || !check.ok())) {
-                text.append("[%s]%s %s\n".formatted(check.ok() ? "+" : "-", check.name(), check.detail()));
+                text.append("[%s]%s %s\n"
+                        .formatted(
+                                check.ok() ? "+" : "-",
+                                check.name(),
+                                check.detail().text()));
             }
         }
         return AdminResponse.text(status, text.append(healthy ? "ok" : "failed").toString());
@@ -74,7 +79,8 @@ public final class HealthEndpoints {
         boolean ready = HealthChecks.isHealthy(checks, Severity.READINESS);
         boolean healthy = HealthChecks.isHealthy(checks, Severity.DEGRADED);
         List<Outcome> results = checks.stream()
-                .map(check -> new Outcome(check.name(), check.ok(), check.detail()))
+                .map(check ->
+                        new Outcome(check.name(), check.ok(), check.detail().text(), check.detail()))
                 .toList();
         Health body = new Health(healthy ? "ok" : ready ? "degraded" : "down", results);
         return AdminResponse.json(ready ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, body);

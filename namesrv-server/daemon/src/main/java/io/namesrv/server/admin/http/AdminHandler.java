@@ -5,6 +5,7 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.BusyException;
 import io.namesrv.server.json.Phrase;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -182,8 +183,8 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
             }
             return CompletableFuture.completedFuture(AdminResponse.error(e));
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.completedFuture(AdminResponse.error(AdminException.unavailable(
-                    "busy", Phrase.literal(String.valueOf(e.getMessage())), Phrase.of("retry later"))));
+            return CompletableFuture.completedFuture(AdminResponse.error(
+                    AdminException.unavailable("busy", BusyException.describe(e), Phrase.of("retry later"))));
         } catch (RuntimeException e) {
             return CompletableFuture.completedFuture(toErrorResponse(e));
         }
@@ -193,9 +194,19 @@ public final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequ
     private void recordDenial(String code, FullHttpRequest request, String peer) {
         String requestLine = UntrustedText.sanitizeForLog(request.method() + " " + request.uri());
         if (denialLog.warn(log, "admin request denied code={} request={} from={}", code, requestLine, peer)) {
-            eventLog.record(EventDetails.of(EventType.ACCESS_REFUSED, code + " " + requestLine)
+            eventLog.record(EventDetails.of(EventType.ACCESS_REFUSED, describeDenial(code, requestLine))
                     .by(peer));
         }
+    }
+
+    private static Phrase describeDenial(String code, String requestLine) {
+        return switch (code) {
+            case "unauthorized" -> Phrase.of("unauthorized {}", requestLine);
+            case "wrong_host" -> Phrase.of("wrong_host {}", requestLine);
+            case "cross_site" -> Phrase.of("cross_site {}", requestLine);
+            case "read_only" -> Phrase.of("read_only {}", requestLine);
+            default -> Phrase.literal(code + " " + requestLine);
+        };
     }
 
     private static AdminResponse wrongMethod(List<Router.Entry> entries) {

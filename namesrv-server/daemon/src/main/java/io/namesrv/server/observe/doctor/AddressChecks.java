@@ -224,7 +224,7 @@ final class AddressChecks {
         if (inspection.states().groups().isEmpty()) {
             inspection.skipWithoutBrokers(findings);
         } else if (sources.usage().observed().toMillis() < Lease.REGISTRATION_INTERVAL_MAX_MILLIS) {
-            findings.skip("brokers can still register in the first minute after the start");
+            findings.skip(Phrase.of("brokers can still register in the first minute after the start"));
         } else {
             AddressViewsFile.unusedRules(
                             file.get(), views.all(), sources.routes().clusterInfo())

@@ -39,7 +39,7 @@ final class BrokerWithoutTopicsCheck {
                 .collect(Collectors.toSet());
         for (ClusterBalance cluster : inspection.clusters()) {
             if (incomplete.contains(cluster.name())) {
-                findings.skip("a cluster has a lost group, so the placement of its topics is unknown");
+                findings.skip(Phrase.of("a cluster has a lost group, so the placement of its topics is unknown"));
                 continue;
             }
             List<Share> all =

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.BrokerFailure.Condition;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
@@ -271,7 +272,7 @@ final class IncidentDescription {
                 Phrase.of(
                         "The reason for {}: {}.",
                         typical.get(0).name(),
-                        typical.get(0).detail());
+                        ForeignMessages.toPhrase(typical.get(0).detail()));
             case CUT_OFF -> Phrase.of("Other name servers still hear {} ({}).", subject, Phrase.join(peers));
             case DOWN ->
                 peers.isEmpty()

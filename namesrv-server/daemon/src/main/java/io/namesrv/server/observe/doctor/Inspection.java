@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Severity;
@@ -69,7 +70,7 @@ record Inspection(
     /** Marks a check as skipped if no broker is registered, as in the first seconds after a start. */
     void skipWithoutBrokers(Findings findings) {
         if (states().groups().isEmpty()) {
-            findings.skip("no broker is registered");
+            findings.skip(Phrase.of("no broker is registered"));
         }
     }
 }

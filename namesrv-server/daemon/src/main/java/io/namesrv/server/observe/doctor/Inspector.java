@@ -3,6 +3,8 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.json.BusyException;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
@@ -138,7 +140,7 @@ public final class Inspector implements AutoCloseable {
 
     private void requireReady() {
         if (!phase.servesRoutes()) {
-            throw new RejectedExecutionException("the name server is starting or stopping");
+            throw new BusyException(Phrase.of("the name server is starting or stopping"));
         }
     }
 
@@ -149,7 +151,7 @@ public final class Inspector implements AutoCloseable {
      */
     public <T> CompletableFuture<T> submit(Supplier<T> task) {
         if (!permits.tryAcquire()) {
-            throw new RejectedExecutionException(MAX_PENDING + " analyses are already waiting");
+            throw new BusyException(Phrase.of("{} analyses are already waiting", MAX_PENDING));
         }
         // A task whose future was cancelled does not run, but still releases its permit.
         return CompletableFuture.supplyAsync(task, job -> {
@@ -158,7 +160,7 @@ public final class Inspector implements AutoCloseable {
                 job.run();
             });
             if (!accepted) {
-                throw new RejectedExecutionException("the name server is stopping");
+                throw new BusyException(Phrase.of("the name server is stopping"));
             }
         });
     }

@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
@@ -80,7 +81,8 @@ final class LockoutCheck {
             case NO_PERMISSION -> Phrase.of("its account lacks a permission ({})", lockout.detail());
             case TLS_REQUIRED -> Phrase.of("it does not use TLS");
             case TLS_DISABLED -> Phrase.of("it uses TLS, which is disabled here");
-            case TLS_HANDSHAKE -> Phrase.of("its handshake does not complete ({})", lockout.detail());
+            case TLS_HANDSHAKE ->
+                Phrase.of("its handshake does not complete ({})", ForeignMessages.toPhrase(lockout.detail()));
             case PROXY_HEADER -> Phrase.of("it sends no PROXY header");
             case UNLISTED_PROXY -> Phrase.of("it sends a PROXY header, but its address is not in proxyProtocolFrom");
             case CONNECTION_LIMIT -> Phrase.of("too many connections are open ({})", lockout.detail());

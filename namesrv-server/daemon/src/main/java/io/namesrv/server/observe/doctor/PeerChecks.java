@@ -45,11 +45,11 @@ final class PeerChecks {
         for (PeerView peer : inspection.sources().servers().peers()) {
             peer.failure()
                     .ifPresent(failure ->
-                            findings.add(describeFailure(peer, failure).startedBy(peer.since())));
+                            findings.add(describeFailure(peer, peer.cause()).startedBy(peer.since())));
         }
     }
 
-    private static Finding describeFailure(PeerView peer, String failure) {
+    private static Finding describeFailure(PeerView peer, Phrase failure) {
         if (peer.denies()) {
             Phrase cause = Phrase.of(
                     "The name server {} does not admit this one, so nothing is loaded from it: {}.",
@@ -68,8 +68,8 @@ final class PeerChecks {
         if (latest.isEmpty()) {
             findings.skip(
                     job.isEnabled()
-                            ? "the first comparison has not finished"
-                            : "comparePeers contains no other name server");
+                            ? Phrase.of("the first comparison has not finished")
+                            : Phrase.of("comparePeers contains no other name server"));
             return latest;
         }
         List<ServerSummary> all = latest.get().servers();
@@ -79,7 +79,7 @@ final class PeerChecks {
         all.stream()
                 .filter(server -> !server.responded() && (server.reached() || !compared))
                 .findFirst()
-                .ifPresent(server -> findings.skip(server.server() + " returned no data"));
+                .ifPresent(server -> findings.skip(Phrase.of("{} returned no data", server.server())));
         return latest;
     }
 
@@ -153,7 +153,7 @@ final class PeerChecks {
         latestComparison(inspection, findings).ifPresent(comparison -> {
             PartialTopics topics = inspection.sources().servers().comparisons().partialTopics();
             if (!topics.isComplete()) {
-                findings.skip("more topics differ than a comparison names");
+                findings.skip(Phrase.of("more topics differ than a comparison names"));
             }
             Map<String, PartialTopics.Gap> gaps = topics.lasting();
             findings.addAll(
@@ -212,7 +212,9 @@ final class PeerChecks {
     private static Finding describeKey(
             String name, Disagreement setting, ComparisonResult comparison, Inspection inspection) {
         QualifiedKey key = setting.key();
-        List<String> all = setting.versions().stream().flatMap(version -> version.value().stream()).toList();
+        List<String> all = setting.versions().stream()
+                .flatMap(version -> version.value().stream())
+                .toList();
         List<Phrase> descriptions = setting.versions().stream()
                 .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version, all))
                 .toList();
@@ -224,7 +226,8 @@ final class PeerChecks {
 
     private static Phrase describeValue(String server, Disagreement.Version version, List<String> all) {
         return version.value()
-                .map(value -> Phrase.of("{} has {}", server, '"' + ValueExcerpt.of(value, all, UntrustedText.LOG_MAX) + '"'))
+                .map(value ->
+                        Phrase.of("{} has {}", server, '"' + ValueExcerpt.of(value, all, UntrustedText.LOG_MAX) + '"'))
                 .orElseGet(() -> Phrase.of("{} has no value", server));
     }
 
@@ -232,7 +235,9 @@ final class PeerChecks {
             Inspection inspection, Findings findings, Predicate<QualifiedKey> filter) {
         DisagreementFinder.Result result =
                 inspection.sources().servers().comparisons().disagreements();
-        result.unreadPeers().stream().findFirst().ifPresent(peer -> findings.skip(peer + " returned no data"));
+        result.unreadPeers().stream()
+                .findFirst()
+                .ifPresent(peer -> findings.skip(Phrase.of("{} returned no data", peer)));
         return result.disagreements().stream()
                 .filter(disagreement -> filter.test(disagreement.key()))
                 .toList();
@@ -244,7 +249,7 @@ final class PeerChecks {
             comparison.notes().stream()
                     .filter(note -> note.kind() == DifferenceKind.SETTINGS_UNKNOWN)
                     .findFirst()
-                    .ifPresent(note -> findings.skip(note.text()));
+                    .ifPresent(note -> findings.skip(note.phrase()));
             comparison.differences().stream()
                     .filter(difference -> difference.kind() == DifferenceKind.SETTING)
                     .forEach(difference -> findings.add(describeSetting(difference, comparison, inspection)));

@@ -45,7 +45,7 @@ final class StandingCheck {
             failures.error(
                     log, "check failed name={} reason={}", name.label(), UntrustedText.sanitizeForLog(e.toString()));
             Findings failure = new Findings(name, silences);
-            failure.skip("the check failed, see namesrv.log");
+            failure.skip(Phrase.of("the check failed, see namesrv.log"));
             failure.add(new Finding(name.label(), Phrase.of("The check {} failed, see namesrv.log.", name.label())));
             return failure.toResult(firstSeen, inspection.now());
         }

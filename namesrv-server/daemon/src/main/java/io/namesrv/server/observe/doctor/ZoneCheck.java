@@ -1,7 +1,5 @@
 package io.namesrv.server.observe.doctor;
 
-import io.namesrv.server.observe.doctor.finding.Severity;
-import java.util.Optional;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.protocol.UntrustedText;
@@ -12,6 +10,7 @@ import io.namesrv.server.observe.doctor.TopicDiagnosis.Obstacle;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.layout.Placement;
 import io.namesrv.server.request.usage.ZoneQueries;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -47,7 +47,7 @@ final class ZoneCheck {
     /** Adds the findings, and counts the topics that the other findings of the check do not cover. */
     void report(Findings findings) {
         if (queries.zones().size() > ZONES_MAX) {
-            findings.skip("clients state too many zones");
+            findings.skip(Phrase.of("clients state too many zones"));
         }
         LackingMasters lacking = new LackingMasters(inspection, diagnosis);
         Set<String> counted = new HashSet<>();

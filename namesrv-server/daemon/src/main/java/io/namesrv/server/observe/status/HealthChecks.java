@@ -3,6 +3,8 @@ package io.namesrv.server.observe.status;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.RemotingServer;
 import io.namesrv.remoting.netty.internal.Capacity;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.LoadProgress;
 import java.time.Duration;
@@ -39,7 +41,7 @@ public final class HealthChecks {
     }
 
     /** The result of a health check. {@code detail} is a short description of the result. */
-    public record HealthCheck(String name, Severity severity, boolean ok, String detail) {}
+    public record HealthCheck(String name, Severity severity, boolean ok, Phrase detail) {}
 
     /**
      * Data that the server reloads while it runs, such as the accounts.
@@ -89,7 +91,6 @@ public final class HealthChecks {
 
     /** Evaluates all checks without blocking. */
     public List<HealthCheck> evaluate() {
-
         String fullQueues = executors.stream()
                 .filter(executor -> executor.queueSize() > executor.queueCapacity() / 2)
                 .map(executor -> executor.name() + " " + executor.queueSize() + "/" + executor.queueCapacity())
@@ -100,11 +101,20 @@ public final class HealthChecks {
                 port(phase.stage()),
                 serviceWait(phase.startupGate().remainingMillis()),
                 degradedIf(
-                        scanner.isSuppressed(), "eviction", "suspended, too many brokers expired together", "active"),
-                degradedIf(phase.snapshots().status().isFailing(), "snapshot", "last write failed", "no write errors"),
+                        scanner.isSuppressed(),
+                        "eviction",
+                        Phrase.of("suspended, too many brokers expired together"),
+                        Phrase.of("active")),
+                degradedIf(
+                        phase.snapshots().status().isFailing(),
+                        "snapshot",
+                        Phrase.of("last write failed"),
+                        Phrase.of("no write errors")),
                 connections(),
-                degradedIf(!fullQueues.isEmpty(), "queues", fullQueues, "less than half full"),
-                degradedIf(lowMemory, "memory", "low, bulk requests are rejected", "sufficient")));
+                degradedIf(
+                        !fullQueues.isEmpty(), "queues", Phrase.literal(fullQueues), Phrase.of("less than half full")),
+                degradedIf(
+                        lowMemory, "memory", Phrase.of("low, bulk requests are rejected"), Phrase.of("sufficient"))));
         if (phase.peers().isEnabled()) {
             checks.add(brokers(phase.peers().aheadOfThisServer()));
         }
@@ -130,19 +140,27 @@ public final class HealthChecks {
         // A rejected client tries again only after 30 seconds, so a server that is still full has not recovered.
         boolean rejects = sampler.increase(ThroughputSampler.REJECTED_CONNECTIONS, RECENT_REJECTION_SECONDS) > 0
                 || (rejected > 0 && open >= capacity.connections());
-        String detail = open + " of " + capacity.connections() + " open (limit: "
-                + capacity.bound().key() + "), " + rejected + " rejected in the last minute";
+        Phrase detail = Phrase.of(
+                "{} of {} open (limit: {}), {} rejected in the last minute",
+                open,
+                capacity.connections(),
+                capacity.bound().key(),
+                rejected);
         return new HealthCheck("connections", Severity.DEGRADED, !rejects, detail);
     }
 
     private static HealthCheck scanner(long ageMillis, Duration interval) {
         boolean ok = ageMillis < Math.max(SCAN_LATE_MILLIS, SCAN_LATE_INTERVALS * interval.toMillis());
-        return new HealthCheck("scanner", Severity.LIVENESS, ok, "last " + ageMillis / 1000 + " s ago");
+        return new HealthCheck("scanner", Severity.LIVENESS, ok, Phrase.of("last {} s ago", ageMillis / 1000));
     }
 
     private static HealthCheck port(ReadinessState.Stage stage) {
         boolean ready = stage == ReadinessState.Stage.READY;
-        return new HealthCheck("port", Severity.READINESS, ready, ready ? "open" : "server is " + stage.label());
+        return new HealthCheck(
+                "port",
+                Severity.READINESS,
+                ready,
+                ready ? Phrase.of("open") : Phrase.of("server is {}", stage.label()));
     }
 
     private static HealthCheck serviceWait(long remainingMillis) {
@@ -152,7 +170,9 @@ public final class HealthChecks {
                 "needWaitForService",
                 Severity.READINESS,
                 accepting,
-                accepting ? "route queries are accepted" : "route queries are rejected for another " + seconds + " s");
+                accepting
+                        ? Phrase.of("route queries are accepted")
+                        : Phrase.of("route queries are rejected for another {} s", seconds));
     }
 
     private static HealthCheck brokers(List<String> peersAhead) {
@@ -161,18 +181,20 @@ public final class HealthChecks {
                 Severity.READINESS,
                 peersAhead.isEmpty(),
                 peersAhead.isEmpty()
-                        ? "this server has brokers, or no peer has any"
-                        : "no broker is registered here, but some are at " + String.join(";", peersAhead)
-                                + "; add this server to namesrvAddr of the brokers");
+                        ? Phrase.of("this server has brokers, or no peer has any")
+                        : Phrase.of(
+                                "no broker is registered here, but some are at {}; add this server to namesrvAddr of the brokers",
+                                String.join(";", peersAhead)));
     }
 
-    private static HealthCheck degradedIf(boolean failed, String name, String failure, String normal) {
+    private static HealthCheck degradedIf(boolean failed, String name, Phrase failure, Phrase normal) {
         return new HealthCheck(name, Severity.DEGRADED, !failed, failed ? failure : normal);
     }
 
     private static HealthCheck reload(ReloadedSource source) {
         Optional<String> problem = source.problem().get();
-        String detail = problem.or(source.warning()).orElse("in effect");
+        Phrase detail =
+                problem.or(source.warning()).map(ForeignMessages::toPhrase).orElse(Phrase.of("in effect"));
         return new HealthCheck(source.name(), Severity.DEGRADED, problem.isEmpty(), detail);
     }
 }

@@ -4,6 +4,10 @@ import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.BusyException;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.peer.compare.ProbeFailure;
 import io.namesrv.server.peer.directory.NameServerList;
@@ -33,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -60,7 +63,16 @@ public final class ClusterUsage {
      * @param since the start of its records
      * @param reason why its records are missing or incomplete
      */
-    public record Server(String address, boolean covered, Optional<Instant> since, Optional<String> reason) {}
+    public record Server(
+            String address,
+            boolean covered,
+            Optional<Instant> since,
+            Optional<String> reason,
+            Optional<Phrase> reasonPhrase) {
+        Server(String address, Optional<Instant> since, Optional<Phrase> reason) {
+            this(address, since.isPresent(), since, reason.map(Phrase::text), reason);
+        }
+    }
 
     /** The servers of a result, this server first. {@code complete} is false if one of them has a reason. */
     public record Coverage(boolean complete, List<Server> servers) {}
@@ -89,7 +101,7 @@ public final class ClusterUsage {
             new ArrayBlockingQueue<>(12),
             new DefaultThreadFactory("namesrv-usage", true),
             (task, pool) -> {
-                throw new RejectedExecutionException("too many requests wait for the peers");
+                throw new BusyException(Phrase.of("too many requests wait for the peers"));
             });
 
     private volatile @Nullable Asked latest;
@@ -233,18 +245,23 @@ public final class ClusterUsage {
             try {
                 RemotingCommand response = pending.join();
                 // A server can have several addresses, and can deny the request at some of them.
-                if (!ids.contains(response.extFields().get(UsageProcessor.FIELD))) {
-                    ids.add(requireRecords(response).fields().required(UsageProcessor.FIELD));
+                if (ids.contains(response.extFields().get(UsageProcessor.FIELD))) {
+                    return;
+                }
+                Optional<Phrase> withoutRecords = whyWithoutRecords(response);
+                if (withoutRecords.isPresent()) {
+                    servers.add(new Server(address, Optional.empty(), withoutRecords));
+                } else {
+                    ids.add(response.fields().required(UsageProcessor.FIELD));
                     Server server = covered(address, response.fields(), start);
                     reader.accept(address, response.bodyBytes());
                     servers.add(server);
                 }
-            } catch (IOException | RemotingCommandException | RuntimeException e) {
+            } catch (RemotingCommandException | RuntimeException e) {
                 servers.add(new Server(
                         address,
-                        false,
                         Optional.empty(),
-                        Optional.of(ProbeFailure.of(e).toString())));
+                        Optional.of(ProbeFailure.of(e).phrase())));
             }
         });
         return new Coverage(servers.stream().allMatch(server -> server.reason().isEmpty()), servers);
@@ -255,7 +272,8 @@ public final class ClusterUsage {
     }
 
     /** Returns the responses by address. */
-    private Map<String, CompletableFuture<RemotingCommand>> queryAll(RemotingCommand request, RemotingCommand ownResponse) {
+    private Map<String, CompletableFuture<RemotingCommand>> queryAll(
+            RemotingCommand request, RemotingCommand ownResponse) {
         Map<String, CompletableFuture<RemotingCommand>> responses = new LinkedHashMap<>();
         responses.put(ownAddress(), CompletableFuture.completedFuture(ownResponse));
         // Clients use each server of the served list, even if it is no peer.
@@ -272,27 +290,29 @@ public final class ClusterUsage {
         return responses;
     }
 
-    private static RemotingCommand requireRecords(RemotingCommand response) throws IOException {
+    private static Optional<Phrase> whyWithoutRecords(RemotingCommand response) {
         if (response.code() != ResponseCode.SUCCESS) {
-            throw new IOException(response.remark().orElse("rejected with code " + response.code()));
+            return Optional.of(response.remark()
+                    .map(remark -> ForeignMessages.toPhrase(UntrustedText.sanitizeForLog(remark)))
+                    .orElse(Phrase.of("rejected with code {}", response.code())));
         }
-        if (!response.fields().has(UsageProcessor.FIELD)) {
-            throw new IOException("does not support this query (Apache's server or an earlier release)");
-        }
-        return response;
+        return response.fields().has(UsageProcessor.FIELD)
+                ? Optional.empty()
+                : Optional.of(Phrase.of("does not support this query (Apache's server or an earlier release)"));
     }
 
     private static Server covered(String address, ExtFields fields, Instant now) throws RemotingCommandException {
         long observedMillis = fields.requiredLong(UsageProcessor.OBSERVED_MILLIS);
-        Optional<String> reason = Optional.empty();
+        Optional<Phrase> reason = Optional.empty();
         if (observedMillis < OBSERVED_MIN.toMillis()) {
-            reason = Optional.of("started less than 2 minutes ago");
+            reason = Optional.of(Phrase.of("started less than 2 minutes ago"));
         } else if (fields.has(UsageProcessor.OMITTED)) {
-            reason = Optional.of("cannot name " + fields.requiredLong(UsageProcessor.OMITTED) + " of the queried topics");
+            reason = Optional.of(
+                    Phrase.of("cannot name {} of the queried topics", fields.requiredLong(UsageProcessor.OMITTED)));
         } else if (!fields.bool(UsageProcessor.COMPLETE)) {
-            reason = Optional.of("has not recorded all queries");
+            reason = Optional.of(Phrase.of("has not recorded all queries"));
         }
-        return new Server(address, true, Optional.of(before(now, observedMillis)), reason);
+        return new Server(address, Optional.of(before(now, observedMillis)), reason);
     }
 
     private static Instant before(Instant time, long millis) {

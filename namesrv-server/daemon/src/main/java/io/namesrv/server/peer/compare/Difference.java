@@ -133,19 +133,23 @@ public record Difference(
 
     /** Returns the difference as one line of text. */
     public String text() {
-        return phrase(UnaryOperator.identity()).text();
+        return phrase().text();
+    }
+
+    public Phrase phrase() {
+        return phrase(UnaryOperator.identity());
     }
 
     /** Like {@link #text}, but does not repeat the server's name in the reason for a rejection. */
     public String summary() {
-        return failure.map(cause -> describeMissingData(cause.summary(), UnaryOperator.identity())
+        return failure.map(cause -> describeMissingData(Phrase.literal(cause.summary()), UnaryOperator.identity())
                         .text())
                 .orElseGet(this::text);
     }
 
     Phrase phrase(UnaryOperator<String> nameOf) {
         if (failure.isPresent()) {
-            return describeMissingData(failure.get().toString(), nameOf);
+            return describeMissingData(failure.get().phrase(), nameOf);
         }
         String missingAt = serversByValue(nameOf).getOrDefault(MISSING, "");
         return switch (kind) {
@@ -197,7 +201,7 @@ public record Difference(
         };
     }
 
-    private Phrase describeMissingData(String reason, UnaryOperator<String> nameOf) {
+    private Phrase describeMissingData(Phrase reason, UnaryOperator<String> nameOf) {
         return Phrase.of(
                 "{} did not return {}: {}",
                 String.join(", ", serversByValue(nameOf).values()),

@@ -301,8 +301,7 @@ public final class ServerProbe implements AutoCloseable {
 
     /** Describes how many route queries failed, and why the first of them failed; empty if none failed. */
     public synchronized Optional<ProbeFailure> routeFailure() {
-        return firstFailure.map(
-                first -> first.within(failedRouteQueries + " of " + routeQueries + " queries failed, first: "));
+        return firstFailure.map(first -> first.firstOf(failedRouteQueries, routeQueries));
     }
 
     @Override

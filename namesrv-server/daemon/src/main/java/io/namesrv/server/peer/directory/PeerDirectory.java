@@ -8,6 +8,8 @@ import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.route.liveness.PeerContacts;
@@ -333,19 +335,20 @@ public final class PeerDirectory implements PeerContacts, AutoCloseable {
     private void recordFailure(String address, Throwable thrown) {
         Throwable cause =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-        String reason = UntrustedText.sanitizeForLog(
-                cause instanceof NoResponseException failure
-                        ? "no response: " + failure.detail() + tlsHint(failure)
-                        : SocketErrors.describe(cause));
+        Phrase reason = cause instanceof NoResponseException failure
+                ? describe(failure)
+                : ForeignMessages.toPhrase(UntrustedText.sanitizeForLog(SocketErrors.describe(cause)));
         boolean denied = cause instanceof PeerClient.DeniedException;
         update(address, view -> view.withFailure(reason, denied, clocks.wall().instant()));
     }
 
     /** A peer that enforces TLS closes a plain connection without a response. */
-    private String tlsHint(NoResponseException failure) {
+    private Phrase describe(NoResponseException failure) {
+        Phrase text =
+                Phrase.of("no response: {}", ForeignMessages.toPhrase(UntrustedText.sanitizeForLog(failure.detail())));
         return failure.reason() == NoResponseException.Reason.ENDED && !connections.usesTls()
-                ? "; if it requires TLS, start this server with -Dtls.enable=true"
-                : "";
+                ? Phrase.of("{}; if it requires TLS, start this server with -Dtls.enable=true", text)
+                : text;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.namesrv.server.peer.directory;
 
+import io.namesrv.server.json.Phrase;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ import java.util.Optional;
  *     poll is complete, the time at which the peer was added.
  * @param failures the number of consecutive failed polls. Counting stops at two, which is enough to report a
  *     {@link #failure}.
- * @param reason why the last poll has failed; empty if the peer has responded
+ * @param cause why the last poll has failed; empty if the peer has responded
  * @param denies whether the last poll has failed because the peer denies this server access
  * @param brokers the latest response, which is outdated if the peer does not respond
  * @param servingSince the time since which every poll has shown at least one registered broker at the peer. Its clock
@@ -24,7 +25,7 @@ public record PeerView(
         String ip,
         Instant since,
         int failures,
-        String reason,
+        Phrase cause,
         boolean denies,
         PeerBrokers brokers,
         long servingSince) {
@@ -35,7 +36,7 @@ public record PeerView(
     private static final int FAILURES_MIN = 2;
 
     static PeerView unknown(String address, String ip, Instant now) {
-        return new PeerView(address, ip, now, 0, "no response in time", false, PeerBrokers.NONE, 0);
+        return new PeerView(address, ip, now, 0, Phrase.of("no response in time"), false, PeerBrokers.NONE, 0);
     }
 
     PeerView withResponse(PeerBrokers response, Instant now) {
@@ -45,19 +46,19 @@ public record PeerView(
                 ip,
                 responds() ? since : now,
                 0,
-                "",
+                Phrase.literal(""),
                 false,
                 response,
                 wasServing ? servingSince : response.queriedAt());
     }
 
-    PeerView withFailure(String cause, boolean denied, Instant now) {
+    PeerView withFailure(Phrase latest, boolean denied, Instant now) {
         return new PeerView(
                 address,
                 ip,
                 failures == 0 ? now : since,
                 Math.min(failures + 1, FAILURES_MIN),
-                cause,
+                latest,
                 denied,
                 brokers,
                 servingSince);
@@ -65,12 +66,16 @@ public record PeerView(
 
     /** Returns whether the peer has responded to the last completed poll. */
     public boolean responds() {
-        return reason.isEmpty();
+        return reason().isEmpty();
+    }
+
+    public String reason() {
+        return cause.text();
     }
 
     /** Returns why the peer does not respond; empty until two polls in a row have failed. */
     public Optional<String> failure() {
-        return failures >= FAILURES_MIN ? Optional.of(reason) : Optional.empty();
+        return failures >= FAILURES_MIN ? Optional.of(reason()) : Optional.empty();
     }
 
     /** Returns whether the peer has ever responded, or has a {@link #failure}. */

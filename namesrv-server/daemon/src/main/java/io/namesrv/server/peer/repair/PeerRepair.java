@@ -264,7 +264,7 @@ public final class PeerRepair implements AutoCloseable {
                     report.keyValues().size(),
                     report.failures().size(),
                     round.author);
-            eventLog.record(EventDetails.of(EventType.PEER_SYNCED, report.summary() + " loaded from peers")
+            eventLog.record(EventDetails.of(EventType.PEER_SYNCED, report.describeLoaded())
                     .by(round.author));
         }
         return report;

@@ -1,6 +1,7 @@
 package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.server.json.Phrase;
 import java.util.List;
 
 /**
@@ -34,5 +35,15 @@ public record SyncReport(
     public String summary() {
         return Plurals.count(brokers.size(), "broker") + ", " + Plurals.count(drains.size(), "drain") + " and "
                 + Plurals.count(keyValues.size(), "key/value setting");
+    }
+
+    Phrase describeLoaded() {
+        return Phrase.of(
+                "{}, {} and {} loaded from peers",
+                Phrase.brokers(brokers.size()),
+                drains.size() == 1 ? Phrase.of("1 drain") : Phrase.of("{} drains", drains.size()),
+                keyValues.size() == 1
+                        ? Phrase.of("1 key/value setting")
+                        : Phrase.of("{} key/value settings", keyValues.size()));
     }
 }

@@ -15,6 +15,7 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.request.access.Accounts.Account;
 import io.namesrv.server.request.access.Lockout.Reason;
 import io.netty.util.NetUtil;
@@ -102,8 +103,10 @@ public final class NamesrvAccessControl implements AccessControl {
         reloadingAccounts.reload();
         Accounts current = reloadingAccounts.current();
         if (current != previous) {
-            String text = "accounts: " + current.byAccessKey().size() + ", trusted entries: "
-                    + current.trusted().size();
+            Phrase text = Phrase.of(
+                    "accounts: {}, trusted entries: {}",
+                    current.byAccessKey().size(),
+                    current.trusted().size());
             eventLog.record(EventDetails.of(EventType.ACCOUNTS_RELOADED, text));
         }
     }
@@ -125,7 +128,7 @@ public final class NamesrvAccessControl implements AccessControl {
                     ? AccessPermission.REGISTER
                     : AccessPermission.requiredFor(request);
             recordLockout(Reason.ADDRESS, connection, request, AddressAllowlists.settingFor(needed));
-            logDenial("address not allowed", connection, request.code(), "");
+            logDenial(Phrase.of("address not allowed"), connection, request.code(), "");
             throw denial(ADDRESS_DENIED);
         }
     }
@@ -164,7 +167,11 @@ public final class NamesrvAccessControl implements AccessControl {
         Account account = authenticate(accounts, authState, connection, request);
         if (!account.permissions().contains(permission)) {
             recordLockout(Reason.NO_PERMISSION, connection, request, account.accessKey() + ": " + permission);
-            logDenial("account without permission " + permission, connection, request.code(), account.accessKey());
+            logDenial(
+                    Phrase.of("account without permission {}", permission),
+                    connection,
+                    request.code(),
+                    account.accessKey());
             throw denial("access denied: the account does not have the permission " + permission);
         }
     }
@@ -184,7 +191,7 @@ public final class NamesrvAccessControl implements AccessControl {
                 || isAdminInAccounts(connection, request)) {
             return;
         }
-        logDenial("only peers can list clients", connection, request.code(), "");
+        logDenial(Phrase.of("only peers can list clients"), connection, request.code(), "");
         throw denial("access denied: only peers can list clients; on that server, set adminAllowCidrs to your"
                 + " operators and name servers, including " + NetUtil.toAddressString(address));
     }
@@ -217,23 +224,24 @@ public final class NamesrvAccessControl implements AccessControl {
             throws RemotingCommandException {
         String accessKey = request.extField(RequestSignature.ACCESS_KEY);
         if (accessKey == null) {
-            throw denySender(Reason.UNSIGNED, "no AccessKey", connection, request, "");
+            throw denySender(Reason.UNSIGNED, Phrase.of("no AccessKey"), connection, request, "");
         }
         Account account = accounts.find(accessKey)
-                .orElseThrow(
-                        () -> denySender(Reason.UNKNOWN_ACCOUNT, "unknown AccessKey", connection, request, accessKey));
+                .orElseThrow(() -> denySender(
+                        Reason.UNKNOWN_ACCOUNT, Phrase.of("unknown AccessKey"), connection, request, accessKey));
         if (Accounts.matches(account.trustedAddresses(), connection.remoteAddress())) {
             return account;
         }
         InetAddress remoteAddress = connection.remoteAddress().getAddress();
         boolean verifiedBefore = authState.verifiedAccessKey.equals(accessKey);
         if (!verifiedBefore && failures.isReached(remoteAddress, accessKey)) {
-            throw denySender(Reason.WRONG_SIGNATURE, "too many wrong signatures", connection, request, accessKey);
+            throw denySender(
+                    Reason.WRONG_SIGNATURE, Phrase.of("too many wrong signatures"), connection, request, accessKey);
         }
         if (!account.hasSigned(request)) {
             failures.failed(remoteAddress, accessKey);
             authState.verifiedAccessKey = "";
-            throw denySender(Reason.WRONG_SIGNATURE, "wrong Signature", connection, request, accessKey);
+            throw denySender(Reason.WRONG_SIGNATURE, Phrase.of("wrong Signature"), connection, request, accessKey);
         }
         if (!verifiedBefore) {
             authState.verifiedAccessKey = accessKey;
@@ -243,7 +251,7 @@ public final class NamesrvAccessControl implements AccessControl {
 
     /** Records a failed authentication, and returns the error for the sender. */
     private RemotingCommandException denySender(
-            Reason reason, String logText, Connection connection, RequestHeader request, String accessKey) {
+            Reason reason, Phrase logText, Connection connection, RequestHeader request, String accessKey) {
         recordLockout(reason, connection, request, accessKey);
         logDenial(logText, connection, request.code(), accessKey);
         return denial(reason == Reason.UNSIGNED ? UNSIGNED : DENIED);
@@ -282,7 +290,7 @@ public final class NamesrvAccessControl implements AccessControl {
         lockouts.record(connection.remoteAddress(), reason, request, UntrustedText.sanitizeForLog(detail));
     }
 
-    private void logDenial(String reason, Connection connection, int code, String accessKey) {
+    private void logDenial(Phrase reason, Connection connection, int code, String accessKey) {
         int suppressed = denials.tryAcquire();
         if (suppressed < 0) {
             return;
@@ -291,13 +299,14 @@ public final class NamesrvAccessControl implements AccessControl {
         String caller = connection.remote() + certificate(connection);
         log.warn(
                 "access denied, {} code={} accessKey={} from={}{}",
-                reason,
+                reason.text(),
                 RequestCode.name(code),
                 account,
                 caller,
                 LogRateLimiter.suppressedField(suppressed));
         eventLog.record(EventDetails.of(
-                        EventType.ACCESS_REFUSED, reason + " code=" + RequestCode.name(code) + " accessKey=" + account)
+                        EventType.ACCESS_REFUSED,
+                        Phrase.of("{} code={} accessKey={}", reason, RequestCode.name(code), account))
                 .by(caller));
     }
 }

@@ -6,6 +6,7 @@ import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.request.access.Lockout.Reason;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
@@ -44,7 +45,7 @@ public final class RejectedConnectionRecorder implements RejectedConnection.List
         }
         // ConnectionLimitEventListener records the events of limits.
         if (reason != Reason.CONNECTION_LIMIT && eventLimiter.tryAcquire() >= 0) {
-            eventLog.record(EventDetails.of(EventType.ACCESS_REFUSED, rejection.detail())
+            eventLog.record(EventDetails.of(EventType.ACCESS_REFUSED, ForeignMessages.toPhrase(rejection.detail()))
                     .by(NetUtil.toSocketAddressString(remoteAddress)));
         }
     }

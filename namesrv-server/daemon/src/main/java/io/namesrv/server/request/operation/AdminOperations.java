@@ -41,9 +41,10 @@ public final class AdminOperations {
             response = request.execute();
         } catch (RemotingCommandException e) {
             response = CompletableFuture.completedFuture(RemotingCommand.error(e.code(), e.remark()));
+        } catch (RejectedChangeException e) {
+            response = CompletableFuture.failedFuture(e);
         }
-        return response.whenComplete(
-                (result, failure) -> auditor.recordRejection(result, () -> description, () -> peer));
+        return auditor.audited(response, () -> description, () -> peer);
     }
 
     /**

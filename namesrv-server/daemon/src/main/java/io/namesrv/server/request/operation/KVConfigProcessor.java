@@ -16,6 +16,8 @@ import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
@@ -57,7 +59,7 @@ public final class KVConfigProcessor {
     private final int valueBytesMax;
     private final NamesrvAccessControl access;
     private final EventLog eventLog;
-    private final Optional<String> readOnlyReason;
+    private final Optional<Phrase> readOnlyReason;
 
     /**
      * Creates a processor, and logs the invalid values of order topics.
@@ -71,7 +73,7 @@ public final class KVConfigProcessor {
             DynamicConfig config,
             NamesrvAccessControl access,
             EventLog eventLog,
-            Optional<String> readOnlyReason) {
+            Optional<Phrase> readOnlyReason) {
         this.kvConfig = kvConfig;
         this.config = config;
         this.valueBytesMax = config.get(LimitKeys.KV_VALUE_MAX);
@@ -81,9 +83,9 @@ public final class KVConfigProcessor {
         orderTopicPolicy.checkLoaded(kvConfig);
     }
 
-    private void requireWritable() throws RemotingCommandException {
+    private void requireWritable() {
         if (readOnlyReason.isPresent()) {
-            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, readOnlyReason.get());
+            throw new RejectedChangeException(readOnlyReason.get());
         }
     }
 
@@ -95,20 +97,19 @@ public final class KVConfigProcessor {
         Optional<String> key = fields.optional("key");
         Optional<String> value = fields.optional("value");
         if (namespace.isEmpty() || key.isEmpty()) {
-            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "namespace or key is null");
+            throw new RejectedChangeException(Phrase.of("namespace or key is null"));
         }
         if (value.isEmpty()) {
-            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "value is null");
+            throw new RejectedChangeException(Phrase.of("value is null"));
         }
         for (String text : List.of(namespace.get(), key.get(), value.get())) {
             if (!NameValidator.isUnicode(text)) {
-                throw new RemotingCommandException(
-                        ResponseCode.SYSTEM_ERROR, "namespace, key or value contains an unpaired surrogate");
+                throw new RejectedChangeException(Phrase.of("namespace, key or value contains an unpaired surrogate"));
             }
         }
         if (Utf8.isLonger(value.get(), valueBytesMax)) {
-            throw new RemotingCommandException(
-                    ResponseCode.SYSTEM_ERROR, "the value has more than " + valueBytesMax + " bytes (kvValueMax)");
+            throw new RejectedChangeException(
+                    Phrase.of("the value has more than {} bytes (kvValueMax)", valueBytesMax));
         }
         if (namespace.get().equals(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)) {
             orderTopicPolicy.check(
@@ -137,10 +138,12 @@ public final class KVConfigProcessor {
                                 describe(key, value),
                                 caller,
                                 failure);
-                        String reason = failure instanceof IOException ? ": " + failure.getMessage() : "";
-                        return RemotingCommand.error(
-                                ResponseCode.SYSTEM_ERROR,
-                                "cannot write the key/value configuration, nothing was changed" + reason);
+                        throw new RejectedChangeException(
+                                failure instanceof IOException
+                                        ? Phrase.of(
+                                                "cannot write the key/value configuration, nothing was changed: {}",
+                                                ForeignMessages.toPhrase(String.valueOf(failure.getMessage())))
+                                        : Phrase.of("cannot write the key/value configuration, nothing was changed"));
                     }
                     if (result.exceededLimit().isPresent()) {
                         return RemotingCommand.error(
@@ -149,7 +152,7 @@ public final class KVConfigProcessor {
                     }
                     log.info(
                             "key/value configuration changed operation={} from={}",
-                            describe(key, result.previousValue(), value),
+                            describe(key, result.previousValue(), value).text(),
                             caller);
                     eventLog.record(
                             changeEvent(key, result.previousValue(), value).by(caller));
@@ -165,8 +168,18 @@ public final class KVConfigProcessor {
                 : EventDetails.of(EventType.KV_CHANGED, describe(key, previous, value));
     }
 
-    private static String describe(QualifiedKey key, Optional<String> previous, Optional<String> value) {
-        return describe(key, value) + " before=" + forLog(previous) + " after=" + forLog(value);
+    private static Phrase describe(QualifiedKey key, Optional<String> previous, Optional<String> value) {
+        String namespace = UntrustedText.sanitizeForLog(key.namespace());
+        String name = UntrustedText.sanitizeForLog(key.name());
+        if (value.isEmpty()) {
+            return previous.isEmpty()
+                    ? Phrase.of("delete namespace={} key={} before=none after=none", namespace, name)
+                    : Phrase.of("delete namespace={} key={} before={} after=none", namespace, name, forLog(previous));
+        }
+        return previous.isEmpty()
+                ? Phrase.of("put namespace={} key={} before=none after={}", namespace, name, forLog(value))
+                : Phrase.of(
+                        "put namespace={} key={} before={} after={}", namespace, name, forLog(previous), forLog(value));
     }
 
     private static String describe(QualifiedKey key, Optional<String> value) {

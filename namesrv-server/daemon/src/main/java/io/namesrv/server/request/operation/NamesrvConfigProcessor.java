@@ -2,7 +2,6 @@ package io.namesrv.server.request.operation;
 
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.protocol.RemotingCommand;
-import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigException;
@@ -11,6 +10,7 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class NamesrvConfigProcessor {
     private final EventLog eventLog;
     private final IntSupplier boundPort;
     private final Executor fileWriter;
-    private final Optional<String> readOnlyReason;
+    private final Optional<Phrase> readOnlyReason;
 
     /**
      * Creates the processor.
@@ -50,7 +50,7 @@ public final class NamesrvConfigProcessor {
             EventLog eventLog,
             IntSupplier boundPort,
             Executor fileWriter,
-            Optional<String> readOnlyReason) {
+            Optional<Phrase> readOnlyReason) {
         this.config = config;
         this.access = access;
         this.eventLog = eventLog;
@@ -64,8 +64,7 @@ public final class NamesrvConfigProcessor {
         return RemotingCommand.success(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public CompletionStage<RemotingCommand> updateNamesrvConfig(Connection connection, RemotingCommand request)
-            throws RemotingCommandException {
+    public CompletionStage<RemotingCommand> updateNamesrvConfig(Connection connection, RemotingCommand request) {
         byte[] body = request.bodyBytes();
         return update(settings -> settings.update(body), access.describeCaller(connection, request));
     }
@@ -75,9 +74,9 @@ public final class NamesrvConfigProcessor {
     }
 
     /** Applies a change on the {@code fileWriter} executor. */
-    CompletionStage<RemotingCommand> update(Change change, String peer) throws RemotingCommandException {
+    CompletionStage<RemotingCommand> update(Change change, String peer) {
         if (readOnlyReason.isPresent()) {
-            throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, readOnlyReason.get());
+            throw new RejectedChangeException(readOnlyReason.get());
         }
         return CompletableFuture.supplyAsync(() -> apply(change, peer), fileWriter);
     }
@@ -90,14 +89,15 @@ public final class NamesrvConfigProcessor {
                 String before = UntrustedText.sanitizeForLog(previous.displayValue(key));
                 String after = UntrustedText.sanitizeForLog(value);
                 log.info("setting changed key={} before={} after={} from={}", key, before, after, peer);
-                eventLog.record(EventDetails.of(EventType.CONFIG_CHANGED, key + " is now " + after + ", was " + before)
-                        .by(peer));
+                eventLog.record(
+                        EventDetails.of(EventType.CONFIG_CHANGED, Phrase.of("{} is now {}, was {}", key, after, before))
+                                .by(peer));
             });
             return RemotingCommand.success();
         } catch (ConfigException.Forbidden e) {
-            return RemotingCommand.error(ResponseCode.NO_PERMISSION, e.getMessage());
+            throw new RejectedChangeException(ResponseCode.NO_PERMISSION, e.phrase());
         } catch (ConfigException e) {
-            return RemotingCommand.error(ResponseCode.SYSTEM_ERROR, e.getMessage());
+            throw new RejectedChangeException(e.phrase());
         }
     }
 }

@@ -2,8 +2,8 @@ package io.namesrv.server.request.operation;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.AsyncRequestProcessor;
-import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
+import io.namesrv.server.json.Phrase;
 
 /**
  * Rejects the changes of operators just after a pause of this server. Such a request may have waited in a socket for so
@@ -28,13 +28,14 @@ public final class PauseGuard {
         };
     }
 
-    void check() throws RemotingCommandException {
+    void check() {
         PauseAwareClock.Reading now = clock.read();
         if (now.pauses() > 0 && now.millis() - now.resumedAt() < BUSY_MILLIS) {
-            throw new RemotingCommandException(
+            throw new RejectedChangeException(
                     ResponseCode.SYSTEM_BUSY,
-                    "the name server was paused, so the request may be outdated; repeat it in " + BUSY_MILLIS / 1_000
-                            + " seconds");
+                    Phrase.of(
+                            "the name server was paused, so the request may be outdated; repeat it in {} seconds",
+                            BUSY_MILLIS / 1_000));
         }
     }
 }

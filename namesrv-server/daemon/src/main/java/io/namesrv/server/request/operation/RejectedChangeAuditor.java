@@ -10,12 +10,15 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,11 +47,12 @@ public final class RejectedChangeAuditor {
             Supplier<String> description = () -> describe(request);
             Supplier<String> caller = () -> access.describeCaller(connection, request);
             try {
-                return processor
-                        .process(connection, request)
-                        .whenComplete((response, failure) -> recordRejection(response, description, caller));
+                return audited(processor.process(connection, request), description, caller);
+            } catch (RejectedChangeException e) {
+                recordRejection(e.reason(), description, caller);
+                throw new RemotingCommandException(e.code(), e.reason().text());
             } catch (RemotingCommandException e) {
-                recordRejection(e.remark(), description, caller);
+                recordRejection(ForeignMessages.toPhrase(e.remark()), description, caller);
                 throw e;
             }
         };
@@ -63,34 +67,45 @@ public final class RejectedChangeAuditor {
         return description.toString();
     }
 
-    /**
-     * Records a rejection if the response has an error code. The response is null after an unexpected failure, which
-     * was already logged.
-     */
-    void recordRejection(@Nullable RemotingCommand response, Supplier<String> description, Supplier<String> caller) {
-        if (response != null && response.code() != ResponseCode.SUCCESS) {
-            recordRejection(response.remark().orElse(""), description, caller);
-        }
+    /** Records a rejection when a change ends with one, and returns its response. Other failures are passed on. */
+    CompletionStage<RemotingCommand> audited(
+            CompletionStage<RemotingCommand> change, Supplier<String> description, Supplier<String> caller) {
+        return change.thenApply(response -> {
+                    if (response.code() != ResponseCode.SUCCESS) {
+                        recordRejection(
+                                ForeignMessages.toPhrase(response.remark().orElse("")), description, caller);
+                    }
+                    return response;
+                })
+                .exceptionallyCompose(failure -> {
+                    if (!(failure.getCause() instanceof RejectedChangeException e)) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    recordRejection(e.reason(), description, caller);
+                    return CompletableFuture.completedFuture(
+                            RemotingCommand.error(e.code(), e.reason().text()));
+                });
     }
 
     /**
      * Records a rejection, unless too many were recorded recently. The limit prevents a client that repeats a rejected
      * request from filling the log. The suppliers are called only if the rejection is logged.
      */
-    private void recordRejection(String reason, Supplier<String> description, Supplier<String> caller) {
+    private void recordRejection(Phrase reason, Supplier<String> description, Supplier<String> caller) {
         int suppressed = limiter.tryAcquire();
         if (suppressed >= 0) {
             String details = UntrustedText.sanitizeForLog(description.get());
             String callerName = caller.get();
             log.warn(
                     "change rejected reason=\"{}\" request=\"{}\" from={}{}",
-                    UntrustedText.sanitizeForLog(reason),
+                    UntrustedText.sanitizeForLog(reason.text()),
                     details,
                     callerName,
                     LogRateLimiter.suppressedField(suppressed));
-            eventLog.record(
-                    EventDetails.of(EventType.CHANGE_REFUSED, details + ": " + UntrustedText.sanitizeForLog(reason))
-                            .by(callerName));
+            eventLog.record(EventDetails.of(
+                            EventType.CHANGE_REFUSED,
+                            Phrase.of("{}: {}", details, reason.mapLiterals(UntrustedText::sanitizeForLog)))
+                    .by(callerName));
         }
     }
 }

@@ -17,6 +17,7 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.route.change.RouteChangePublisher;
@@ -185,8 +186,8 @@ public final class WritePermProcessor {
     /** Describes the beginning or the end of a persisted drain. */
     static EventDetails stickyDrainEvent(boolean drained, String brokerName) {
         EventDetails event = drained
-                ? EventDetails.of(EventType.PERM_WIPED, "write permission removed until it is restored")
-                : EventDetails.of(EventType.PERM_RESTORED, "write permission restored");
+                ? EventDetails.of(EventType.PERM_WIPED, Phrase.of("write permission removed until it is restored"))
+                : EventDetails.of(EventType.PERM_RESTORED, Phrase.of("write permission restored"));
         return event.group(brokerName);
     }
 

@@ -1,6 +1,5 @@
 package io.namesrv.server.request.registration;
 
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
@@ -21,6 +20,8 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.protocol.ResponseBodyEncoder;
 import java.time.Duration;
@@ -101,7 +102,10 @@ public final class RegistrationResponder {
         if (warn(message, broker, connection)) {
             eventLog.record(EventDetails.of(
                             EventType.LIMIT_HIT,
-                            Plurals.count(skipped.count(), "topic") + " skipped, " + skipped.limit())
+                            Phrase.of(
+                                    "{} skipped, {}",
+                                    Phrase.topics(skipped.count()),
+                                    ForeignMessages.toPhrase(skipped.limit().toString())))
                     .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
                     .topic(skipped.example())
                     .by(connection.remote()));
@@ -140,7 +144,7 @@ public final class RegistrationResponder {
         }
         // This is no problem of the broker, because its next full registration is accepted.
         rejections.accept(RegistrationRejection.SINGLE_TOPIC);
-        logRejection("single topic of an unregistered broker", broker, connection);
+        logRejection(Phrase.of("single topic of an unregistered broker"), broker, connection);
         throw new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed");
     }
 
@@ -164,13 +168,15 @@ public final class RegistrationResponder {
     void recordRejection(RegistrationRejection reason, String cause, BrokerIdentity broker, Connection connection) {
         rejections.accept(reason);
         anomalies.recordRejection(broker, cause);
-        logRejection(cause, broker, connection);
+        logRejection(ForeignMessages.toPhrase(cause), broker, connection);
     }
 
     /** Logs a rejection and records its event. Both are rate-limited, because a broker can retry immediately. */
-    private void logRejection(String cause, BrokerIdentity broker, Connection connection) {
+    private void logRejection(Phrase cause, BrokerIdentity broker, Connection connection) {
         if (warn(
-                "register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause) + '"', broker, connection)) {
+                "register broker rejected reason=\"" + UntrustedText.sanitizeForLog(cause.text()) + '"',
+                broker,
+                connection)) {
             eventLog.record(EventDetails.of(EventType.BROKER_REFUSED, cause)
                     .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
                     .by(connection.remote()));

@@ -239,7 +239,8 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     }
 
     @Override
-    public synchronized void deletionRequested(String topic, Predicate<String> clusters, String peer) {
+    public synchronized void deletionRequested(
+            String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
         for (Group group : groups.values()) {
             if (clusters.test(group.cluster)) {
                 remove(group.topics, topic);

@@ -8,6 +8,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -203,7 +204,7 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     private void restore(StoredLosses.Broker stored) {
-        stored.event().toEvent().ifPresent(event -> {
+        stored.event().toEvent(stored.parts()).ifPresent(event -> {
             MemberKey member = new MemberKey(
                     stored.event().broker().orElseThrow(), stored.event().addr().orElse(""));
             Loss loss = new Loss(
@@ -235,6 +236,7 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         return losses.values().stream()
                 .map(loss -> new StoredLosses.Broker(
                         loss.event.toJson(),
+                        loss.event.details().parts(),
                         loss.broker.id(),
                         loss.broker.reason().label(),
                         loss.broker.at(),
@@ -273,8 +275,8 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     private void follow(BrokerLiveInfo live) {
-        EventDetails details =
-                EventDetails.of(EventType.BROKER_REGISTERED, "registered").broker(live);
+        EventDetails details = EventDetails.of(EventType.BROKER_REGISTERED, Phrase.of("registered"))
+                .broker(live);
         registered(MemberKey.of(live), live.brokerId(), new Event(eventLog.last(), clock.instant(), details));
     }
 
@@ -541,7 +543,7 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
                         .contains(group))
                 .toList();
         for (LostBroker lost : dismissed) {
-            eventLog.record(EventDetails.of(EventType.BROKER_DISMISSED, "no longer reported as lost")
+            eventLog.record(EventDetails.of(EventType.BROKER_DISMISSED, Phrase.of("no longer reported as lost"))
                     .broker(lost.cluster(), lost.name(), lost.id(), lost.address())
                     .by(by));
         }

@@ -5,6 +5,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,9 +69,10 @@ public final class PlannedWork {
     private void onDrain(Event drain) {
         String group = drain.details().broker();
         if (group != null && failedInService.contains(group)) {
-            eventLog.record(EventDetails.of(EventType.BROKER_SILENT, "the master had failed before the drain")
-                    .group(group)
-                    .because(DRAINED_AFTER_FAILURE));
+            eventLog.record(
+                    EventDetails.of(EventType.BROKER_SILENT, Phrase.of("the master had failed before the drain"))
+                            .group(group)
+                            .because(DRAINED_AFTER_FAILURE));
         }
     }
 

@@ -7,6 +7,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import io.namesrv.server.route.change.StoredTopics.Budget;
 import java.time.Clock;
@@ -136,7 +137,7 @@ public final class RemovalHistory {
         if (!lacking.dismiss(name)) {
             return dismissed;
         }
-        eventLog.record(EventDetails.of(EventType.BROKER_DISMISSED, "lacking topics are no longer reported")
+        eventLog.record(EventDetails.of(EventType.BROKER_DISMISSED, Phrase.of("lacking topics are no longer reported"))
                 .group(name)
                 .by(by));
         return Math.max(1, dismissed);

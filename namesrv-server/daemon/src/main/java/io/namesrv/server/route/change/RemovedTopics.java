@@ -15,6 +15,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -310,13 +311,13 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     public void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
         List<RemovedQueues> deleted = markDeleted(topic, clusters, peer, clock.instant());
         if (!hadRoute && deleted.isEmpty()) {
-            eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, "deleted by an operator, had no route")
+            eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, Phrase.of("deleted by an operator, had no route"))
                     .topic(topic)
                     .because(RemovalReason.DELETED.label())
                     .by(peer));
         }
         for (RemovedQueues row : deleted) {
-            eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, "deleted by an operator")
+            eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, Phrase.of("deleted by an operator"))
                     .topic(topic)
                     .queues(row.cluster(), row.queues())
                     .because(RemovalReason.DELETED.label())

@@ -1,7 +1,6 @@
 package io.namesrv.server.route.change;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RouteChange;
@@ -20,6 +19,7 @@ import io.namesrv.remoting.LogRateLimiter;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -79,7 +79,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     @Override
     public void minBrokerIdChanged(List<MinBrokerIdChange> changes, String peer) {
         for (MinBrokerIdChange change : changes) {
-            String text = "minimum broker ID of the group is " + change.minBrokerId() + " at " + change.minBrokerAddr();
+            Phrase text = Phrase.of(
+                    "minimum broker ID of the group is {} at {}", change.minBrokerId(), change.minBrokerAddr());
             eventLog.record(EventDetails.of(EventType.MIN_BROKER_ID_CHANGED, text)
                     .group(change.brokerName())
                     .by(peer));
@@ -113,7 +114,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 if (edit instanceof MemberEdit member) {
                     recordMemberEdit(member);
                 } else if (edit instanceof FilterServerEdit servers) {
-                    record(EventDetails.of(EventType.BROKER_CHANGED, "filter servers changed")
+                    record(EventDetails.of(EventType.BROKER_CHANGED, Phrase.of("filter servers changed"))
                             .group(servers.brokerName()));
                 }
             }
@@ -127,14 +128,13 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 } else if (edit instanceof MappingEdit mapping) {
                     recordTopic(
                             EventType.TOPIC_CHANGED,
-                            () -> EventDetails.of(EventType.TOPIC_CHANGED, "static topic mapping changed")
+                            () -> EventDetails.of(EventType.TOPIC_CHANGED, Phrase.of("static topic mapping changed"))
                                     .topic(mapping.topic()));
                 }
             }
             omittedTopics.forEach(this::recordOmitted);
-            drainedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count, "removed"));
-            restoredTopics.forEach(
-                    (broker, count) -> recordPermission(EventType.PERM_RESTORED, broker, count, "restored"));
+            drainedTopics.forEach((broker, count) -> recordPermission(EventType.PERM_WIPED, broker, count));
+            restoredTopics.forEach((broker, count) -> recordPermission(EventType.PERM_RESTORED, broker, count));
         }
 
         private void recordMemberEdit(MemberEdit edit) {
@@ -147,7 +147,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 if (edit.before().filter(live -> live.lease().isBorrowed()).isEmpty()) {
                     String source = Objects.requireNonNull(broker.lease().confirmation())
                             .peer();
-                    record(EventDetails.of(EventType.BROKER_BORROWED, "borrowed from peer " + source)
+                    record(EventDetails.of(EventType.BROKER_BORROWED, Phrase.of("borrowed from peer {}", source))
                             .broker(broker));
                 }
                 return;
@@ -236,19 +236,24 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 omittedTopics.merge(
                         before == null ? EventType.TOPIC_CREATED : EventType.TOPIC_DELETED, 1, Integer::sum);
             } else if (before == null) {
-                recordQueues(EventType.TOPIC_CREATED, edit.topic(), entry, () -> "added with " + describeQueues(entry));
+                recordQueues(
+                        EventType.TOPIC_CREATED,
+                        edit.topic(),
+                        entry,
+                        () -> Phrase.of("added with {}", describeQueues(entry)));
             } else if (edit.after().isEmpty()) {
                 recordTopic(
                         EventType.TOPIC_DELETED, () -> describeRemoval(entry).topic(edit.topic()));
             } else if (entry.isDrained() != before.isDrained() || change.cause() == Cause.PERM_ADDED) {
                 (entry.isDrained() ? drainedTopics : restoredTopics).merge(broker, 1, Integer::sum);
             } else {
-                Supplier<String> text = () -> "changed from " + describeQueues(before) + " to " + describeQueues(entry);
+                Supplier<Phrase> text =
+                        () -> Phrase.of("changed from {} to {}", describeQueues(before), describeQueues(entry));
                 recordQueues(EventType.TOPIC_CHANGED, edit.topic(), entry, text);
             }
         }
 
-        private void recordQueues(EventType type, String topic, TopicQueueEntry entry, Supplier<String> text) {
+        private void recordQueues(EventType type, String topic, TopicQueueEntry entry, Supplier<Phrase> text) {
             recordTopic(type, () -> describe(type, entry, text.get()).topic(topic));
         }
 
@@ -256,11 +261,14 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             RemovalReason reason = clusters.removed().containsKey(entry.brokerName())
                     ? RemovalReason.ofBroker(change.cause())
                     : RemovalReason.ofTopic(change.cause());
-            return describe(EventType.TOPIC_DELETED, entry, removalText(reason) + ", had " + describeQueues(entry))
+            return describe(
+                            EventType.TOPIC_DELETED,
+                            entry,
+                            Phrase.of("{}, had {}", removalText(reason), describeQueues(entry)))
                     .because(reason.label());
         }
 
-        private EventDetails describe(EventType type, TopicQueueEntry entry, String text) {
+        private EventDetails describe(EventType type, TopicQueueEntry entry, Phrase text) {
             return EventDetails.of(type, text).queues(clusters.of(entry.brokerName()), entry.declared());
         }
 
@@ -276,7 +284,8 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
         }
 
         private void recordOmitted(EventType type, int count) {
-            String text = Plurals.count(count, namedTopics == 0 ? "topic" : "more topic") + " in the same transaction";
+            Phrase more = count == 1 ? Phrase.of("1 more topic") : Phrase.of("{} more topics", count);
+            Phrase text = Phrase.of("{} in the same transaction", namedTopics == 0 ? Phrase.topics(count) : more);
             if (type != EventType.TOPIC_DELETED) {
                 record(EventDetails.of(type, text));
                 return;
@@ -287,8 +296,12 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             record(EventDetails.of(type, text).because(reason.label()));
         }
 
-        private void recordPermission(EventType type, String broker, int count, String action) {
-            record(EventDetails.of(type, "write permission of " + Plurals.count(count, "topic") + " " + action)
+        private void recordPermission(EventType type, String broker, int count) {
+            record(EventDetails.of(
+                            type,
+                            type == EventType.PERM_WIPED
+                                    ? Phrase.of("write permission of {} removed", Phrase.topics(count))
+                                    : Phrase.of("write permission of {} restored", Phrase.topics(count)))
                     .group(broker));
         }
 
@@ -309,57 +322,68 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 && before.dataVersion().stateVersion() == after.dataVersion().stateVersion();
     }
 
-    private static String describeQueues(TopicQueueEntry entry) {
-        return entry.declared().writeQueueNums() + " write and "
-                + entry.declared().readQueueNums() + " read queues, permission " + entry.perm();
+    private static Phrase describeQueues(TopicQueueEntry entry) {
+        return Phrase.of(
+                "{} write and {} read queues, permission {}",
+                entry.declared().writeQueueNums(),
+                entry.declared().readQueueNums(),
+                entry.perm());
     }
 
-    private static String removalText(RemovalReason reason) {
+    private static Phrase removalText(RemovalReason reason) {
         return switch (reason) {
-            case DELETED -> "deleted by an operator";
-            case NO_LONGER_REGISTERED, DEMOTED -> "no longer registered by the broker";
-            case EVICTED -> "removed with its broker, which was evicted";
-            case STOPPED -> "removed with its broker, which had stopped";
-            case CONNECTION_CLOSED -> "removed with its broker, whose connection closed";
-            case UNREGISTERED -> "removed with its broker, which unregistered";
+            case DELETED -> Phrase.of("deleted by an operator");
+            case NO_LONGER_REGISTERED, DEMOTED -> Phrase.of("no longer registered by the broker");
+            case EVICTED -> Phrase.of("removed with its broker, which was evicted");
+            case STOPPED -> Phrase.of("removed with its broker, which had stopped");
+            case CONNECTION_CLOSED -> Phrase.of("removed with its broker, whose connection closed");
+            case UNREGISTERED -> Phrase.of("removed with its broker, which unregistered");
         };
     }
 
     private static EventDetails describeMemberEdit(MemberEdit edit, Cause cause) {
         if (edit.before().isEmpty()) {
-            return EventDetails.of(EventType.BROKER_REGISTERED, "registered");
+            return EventDetails.of(EventType.BROKER_REGISTERED, Phrase.of("registered"));
         }
         if (edit.after().isEmpty()) {
             if (cause == Cause.EXPIRED && !edit.before().get().lease().isHeardHere()) {
-                return EventDetails.of(EventType.BROKER_EVICTED, "neither registered nor confirmed by a peer");
+                return EventDetails.of(
+                        EventType.BROKER_EVICTED, Phrase.of("neither registered nor confirmed by a peer"));
             }
             return switch (cause) {
-                case CONNECTION_CLOSED -> EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed");
-                case EXPIRED -> EventDetails.of(EventType.BROKER_EVICTED, "no heartbeat within the timeout");
+                case CONNECTION_CLOSED ->
+                    EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, Phrase.of("connection closed"));
+                case EXPIRED -> EventDetails.of(EventType.BROKER_EVICTED, Phrase.of("no heartbeat within the timeout"));
                 case STOPPED ->
-                    EventDetails.of(EventType.BROKER_EVICTED, "stopped before this server started, its port is closed");
-                case UNREGISTER -> EventDetails.of(EventType.BROKER_UNREGISTERED, "unregistered by the broker");
-                default -> EventDetails.of(EventType.BROKER_UNREGISTERED, "replaced by another registration");
+                    EventDetails.of(
+                            EventType.BROKER_EVICTED,
+                            Phrase.of("stopped before this server started, its port is closed"));
+                case UNREGISTER ->
+                    EventDetails.of(EventType.BROKER_UNREGISTERED, Phrase.of("unregistered by the broker"));
+                default ->
+                    EventDetails.of(EventType.BROKER_UNREGISTERED, Phrase.of("replaced by another registration"));
             };
         }
         BrokerLiveInfo before = edit.before().get();
         BrokerLiveInfo after = edit.after().get();
         if (before.state() == after.state() && !before.lease().isBorrowed()) {
             long version = after.dataVersion().counter();
-            return EventDetails.of(EventType.BROKER_CHANGED, "registered changed data, data version " + version);
+            return EventDetails.of(
+                    EventType.BROKER_CHANGED, Phrase.of("registered changed data, data version {}", version));
         }
         return switch (after.state()) {
             case ALIVE ->
                 before.hasRegisteredHere()
-                        ? EventDetails.of(EventType.BROKER_RECOVERED, "was " + before.state())
-                        : EventDetails.of(EventType.BROKER_REGISTERED, "registered");
-            case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, "no heartbeat within the timeout");
+                        ? EventDetails.of(EventType.BROKER_RECOVERED, Phrase.of("was {}", before.state()))
+                        : EventDetails.of(EventType.BROKER_REGISTERED, Phrase.of("registered"));
+            case SUSPECT -> EventDetails.of(EventType.BROKER_SUSPECT, Phrase.of("no heartbeat within the timeout"));
             case NOT_AVAILABLE ->
-                EventDetails.of(EventType.BROKER_NOT_AVAILABLE, "still no heartbeat, removed from routes");
+                EventDetails.of(EventType.BROKER_NOT_AVAILABLE, Phrase.of("still no heartbeat, removed from routes"));
             case PROVISIONAL ->
                 before.lease().isBorrowed()
-                        ? EventDetails.of(EventType.BROKER_RECOVERED, "sends heartbeats again")
-                        : EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, "connection closed, kept provisionally");
+                        ? EventDetails.of(EventType.BROKER_RECOVERED, Phrase.of("sends heartbeats again"))
+                        : EventDetails.of(
+                                EventType.BROKER_CONNECTION_CLOSED, Phrase.of("connection closed, kept provisionally"));
         };
     }
 }

@@ -30,9 +30,11 @@ public record StoredLosses(
      * A lost broker. See {@link LostBrokers.LostBroker} for the components.
      *
      * @param event the event that has started the loss, which also names the broker
+     * @param parts the phrase of the event, as in the event log
      */
     public record Broker(
             Event.Json event,
+            List<Object> parts,
             long id,
             String reason,
             Instant at,

@@ -10,6 +10,7 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Duration;
@@ -133,7 +134,7 @@ public final class ExpiredBrokerScanner implements AutoCloseable {
             brakedUntil = clock.millis() + Lease.RECONNECT_MILLIS;
             eventLog.record(EventDetails.of(
                     EventType.EVICTION_BRAKED,
-                    overdue + " of " + all + " brokers are overdue, eviction is delayed by 30 s"));
+                    Phrase.of("{} of {} brokers are overdue, eviction is delayed by 30 s", overdue, all)));
             log.warn("eviction delayed, more than half of the brokers are overdue overdue={} brokers={}", overdue, all);
         }
     }

@@ -4,6 +4,7 @@ import io.namesrv.core.PauseAwareClock;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +36,7 @@ public final class PauseMonitor implements Runnable {
                     now.pauses(),
                     PauseAwareClock.GRACE_MILLIS);
             eventLog.record(EventDetails.of(
-                    EventType.CLOCK_JUMP, "the process was paused for " + now.lastPauseMillis() + " ms"));
+                    EventType.CLOCK_JUMP, Phrase.of("the process was paused for {} ms", now.lastPauseMillis())));
         }
     }
 }

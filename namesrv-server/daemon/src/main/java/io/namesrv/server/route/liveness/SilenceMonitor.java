@@ -10,6 +10,7 @@ import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.JobScheduler;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.route.change.RouteChangePublisher;
@@ -257,10 +258,10 @@ public final class SilenceMonitor implements AutoCloseable {
             if (watch.isSilent(now)) {
                 silent.put(member, previous.getOrDefault(member, now));
                 if (!previous.containsKey(member)) {
-                    record(EventType.BROKER_SILENT, "does not respond", watch.broker);
+                    record(EventType.BROKER_SILENT, Phrase.of("does not respond"), watch.broker);
                 }
             } else if (!previous.isEmpty() && previous.containsKey(member)) {
-                record(EventType.BROKER_RECOVERED, "responds again", watch.broker);
+                record(EventType.BROKER_RECOVERED, Phrase.of("responds again"), watch.broker);
             }
             if (watch.probe != null && watch.probe.reaches()) {
                 probed.put(member, watch.probe.lastResponse());
@@ -271,7 +272,7 @@ public final class SilenceMonitor implements AutoCloseable {
         observations = new Observations(silent, probed, blocked);
     }
 
-    private void record(EventType type, String text, BrokerLiveInfo broker) {
+    private void record(EventType type, Phrase text, BrokerLiveInfo broker) {
         eventLog.record(EventDetails.of(type, text).broker(broker).by("monitor"));
         log.atLevel(type.isFailure() ? Level.WARN : Level.INFO)
                 .log(
@@ -342,8 +343,9 @@ public final class SilenceMonitor implements AutoCloseable {
                 continue; // the master was removed, so no writes resume
             }
             EventDetails event = stopped.contains(group)
-                    ? EventDetails.of(EventType.WRITES_STOPPED, "write permission removed while the master is silent")
-                    : EventDetails.of(EventType.WRITES_RESUMED, "write stop ended");
+                    ? EventDetails.of(
+                            EventType.WRITES_STOPPED, Phrase.of("write permission removed while the master is silent"))
+                    : EventDetails.of(EventType.WRITES_RESUMED, Phrase.of("write stop ended"));
             eventLog.record(event.group(group).by("monitor"));
         }
     }

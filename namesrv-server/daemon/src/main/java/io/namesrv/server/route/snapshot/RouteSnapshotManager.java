@@ -1,6 +1,5 @@
 package io.namesrv.server.route.snapshot;
 
-import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange;
@@ -11,6 +10,8 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -118,7 +119,8 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
                     "cannot read route snapshot, starting with empty tables dir={} reason={}",
                     settings.directory(),
                     reason);
-            eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, "cannot read: " + reason));
+            eventLog.record(EventDetails.of(
+                    EventType.SNAPSHOT_FAILED, Phrase.of("cannot read: {}", ForeignMessages.toPhrase(reason))));
         } finally {
             loading = false;
         }
@@ -138,8 +140,8 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
                 brokerExpiredTime.toSeconds());
         eventLog.record(EventDetails.of(
                 EventType.SNAPSHOT_LOADED,
-                Plurals.count(result.brokers(), "broker") + " and " + Plurals.count(result.topics(), "topic")
-                        + " were restored"));
+                Phrase.of(
+                        "{} and {} were restored", Phrase.brokers(result.brokers()), Phrase.topics(result.topics()))));
     }
 
     /** Starts to record changes. Must be called after {@link #load}, and after the routes of peers were added. */

@@ -4,6 +4,8 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.FileOperations;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.EnumSet;
@@ -70,7 +72,7 @@ public final class SnapshotWriteStatus {
         succeeded(Kind.FULL);
         long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
         EventDetails event = EventDetails.of(
-                EventType.SNAPSHOT_WRITTEN, "all routes, to " + file.getFileName() + " in " + millis + " ms");
+                EventType.SNAPSHOT_WRITTEN, Phrase.of("all routes, to {} in {} ms", file.getFileName(), millis));
         if (peer == null) {
             log.debug("route snapshot written file={} ms={}", file, millis);
             eventLog.record(event);
@@ -94,7 +96,8 @@ public final class SnapshotWriteStatus {
         errors.incrementAndGet();
         failing = true;
         if (failingKinds.add(kind) || peer != null) {
-            EventDetails event = EventDetails.of(EventType.SNAPSHOT_FAILED, FileOperations.reason(failure));
+            EventDetails event = EventDetails.of(
+                    EventType.SNAPSHOT_FAILED, ForeignMessages.toPhrase(FileOperations.reason(failure)));
             eventLog.record(peer == null ? event : event.by(peer));
             log.warn(
                     "cannot write route snapshot, will retry dir={} reason={}{}",

@@ -5,6 +5,8 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.TopicRouteData;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,13 +144,18 @@ public final class AddressView {
     }
 
     /** Describes which address a broker has in this view, and why. */
-    public String explain(BrokerLiveInfo member) {
+    public Phrase explain(BrokerLiveInfo member) {
         Broker broker = Broker.of(member);
-        String result = mapping.find(broker)
-                .map(target -> "becomes " + target.address() + " (line " + target.line() + ")")
-                .orElse("has no mapping and " + (mapping.omitUnmapped() ? "is omitted" : "keeps its address"));
-        return result
-                + mapping.findMisspeltRule(broker).map(hint -> "; " + hint).orElse("");
+        String address = member.brokerAddr();
+        Phrase result = mapping.find(broker)
+                .map(target -> Phrase.of("{} becomes {} (line {})", address, target.address(), target.line()))
+                .orElse(
+                        mapping.omitUnmapped()
+                                ? Phrase.of("{} has no mapping and is omitted", address)
+                                : Phrase.of("{} has no mapping and keeps its address", address));
+        return mapping.findMisspeltRule(broker)
+                .map(hint -> Phrase.of("{}; {}", result, ForeignMessages.toPhrase(hint)))
+                .orElse(result);
     }
 
     /** Returns the address of a broker in this view; empty if the broker is omitted. */

@@ -9,12 +9,13 @@ import {
   h,
   nameText,
   number,
+  phrase,
   table,
   time,
   url,
 } from './dom.js';
 import {allBrokers, groupBadge, isAffected, isOutOfService, roleName} from './heartbeat.js';
-import {detail, t} from './language.js';
+import {t} from './language.js';
 
 const PAGE_SIZE = 25;
 
@@ -32,7 +33,7 @@ const STATES = {
 /** The text of a regular unregistration would only repeat the state. */
 const stateCell = ({tone, text, removal}) => [
   badge(tone, text),
-  removal && removal.reason !== 'unregistered' && [' ', h.small(detail(removal.text))],
+  removal && removal.reason !== 'unregistered' && [' ', h.small(phrase(removal.phrase))],
 ];
 
 const removedTime = removal => time(removal.lastSeen ?? removal.at);

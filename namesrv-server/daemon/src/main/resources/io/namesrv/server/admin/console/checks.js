@@ -1,5 +1,5 @@
 import {badge, h, hint, nameList, number, okBadge, phrase, table, time, url, withSize} from './dom.js';
-import {detail, t} from './language.js';
+import {t} from './language.js';
 import {
   affectedLink,
   bySeverity,
@@ -16,11 +16,11 @@ import {
 /** The server repeats a check for each request of these pages. */
 const CHECK_SECONDS = 4;
 
-const skipReason = reason => [badge('muted', t`Skipped`), t`: `, detail(reason)];
+const skipReason = reason => [badge('muted', t`Skipped`), t`: `, phrase(reason)];
 
 function result(check) {
-  if (check.total) return [summaryBadges([check]), check.skipped && h.div(skipReason(check.skipped))];
-  if (check.skipped) return skipReason(check.skipped);
+  if (check.total) return [summaryBadges([check]), check.skipped && h.div(skipReason(check.skippedPhrase))];
+  if (check.skipped) return skipReason(check.skippedPhrase);
   return waiting() ? badge('muted', t`OK so far`) : okBadge(true);
 }
 
@@ -55,12 +55,15 @@ export function checks(page) {
 export function check(page) {
   const [name = ''] = page.names;
   const path = () => `checks/${encodeURIComponent(name)}?${page.listQuery()}`;
-  page.show({list: {path, seconds: CHECK_SECONDS}}, ({list: {items, total, skipped, severity, meaning}}) => [
-    checkTitle(name),
-    skipped && h.p(skipReason(skipped)),
-    total === 0 && !skipped && h.p(summaryBadges([])),
-    page.withPager(items.length > 0 && findingsCard({name, severity, meaning, total, findings: items}), total),
-  ]);
+  page.show(
+    {list: {path, seconds: CHECK_SECONDS}},
+    ({list: {items, total, skipped, skippedPhrase, severity, meaning}}) => [
+      checkTitle(name),
+      skipped && h.p(skipReason(skippedPhrase)),
+      total === 0 && !skipped && h.p(summaryBadges([])),
+      page.withPager(items.length > 0 && findingsCard({name, severity, meaning, total, findings: items}), total),
+    ],
+  );
 }
 
 /** All names that one finding affects. */

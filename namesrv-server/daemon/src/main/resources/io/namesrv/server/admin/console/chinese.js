@@ -288,6 +288,9 @@ export const CHINESE = {
 
   // events
   'Caused by': '发起方',
+  'monitor': '探测',
+  'peers': '其他节点',
+  'peer {}': '节点 {0}',
   'Time': '时间',
   'Event': '事件',
   'Object': '对象',
@@ -419,6 +422,7 @@ export const CHINESE = {
   'Nearly reached limits': '接近上限的资源',
   'Skipped': '已跳过',
   'Affected: {}': '涉及：{0}',
+  'clients of {}': '{0} 的客户端',
   'commands for {}': '针对 {0} 的命令',
   'Check': '巡检项',
   'Result': '结果',
@@ -476,6 +480,19 @@ export const CHINESE = {
   'All settings have their default values.': '所有配置项均为默认值。',
 
   // health
+  'scanner': '超时扫描',
+  'port': '端口',
+  'eviction': '剔除',
+  'snapshot': '快照',
+  'connections': '连接',
+  'queues': '队列',
+  'memory': '内存',
+  'brokers': 'Broker',
+  'files': '文件',
+  'transport': '网络传输',
+  'logs': '日志',
+  'views': '地址视图',
+  'accounts': '账号',
   'This server is healthy': '本节点运行正常',
   'This server is degraded': '本节点部分异常',
   'This server is down': '本节点不可用',

@@ -1,6 +1,21 @@
 import {connection, get} from './api.js';
-import {badge, code, count, duration, h, hint, nameList, number, okBadge, phrase, table, time, topicLink, url} from './dom.js';
-import {detail, t} from './language.js';
+import {
+  badge,
+  code,
+  count,
+  duration,
+  h,
+  hint,
+  nameList,
+  number,
+  okBadge,
+  phrase,
+  table,
+  time,
+  topicLink,
+  url,
+} from './dom.js';
+import {t} from './language.js';
 import {problems} from './problems.js';
 
 /** The checks that can have the repair for a kind of difference. */
@@ -30,10 +45,10 @@ function differs(server, {said}) {
 }
 
 /** `now` is the result of the latest poll of the server, which is much more frequent than a comparison. */
-function serverState({server, answers, failure, brokers}, {differences, at}, now) {
+function serverState({server, answers, brokers}, {differences, at}, now) {
   if (now?.responds === false) return [badge('warn', t`No response`), ' ', h.small(t`since ${time(now.since)}`)];
   if (!answers && Date.parse(now?.since) > Date.parse(at)) return badge('muted', t`Responds again, not compared yet`);
-  if (!answers) return badge('warn', failure ? detail(failure) : t`No response`);
+  if (!answers) return badge('warn', t`No data`);
   if (brokers === 0) return badge('warn', t`No brokers`);
   return differences.some(difference => differs(server, difference)) ? badge('warn', t`Differs`) : okBadge(true);
 }
@@ -43,8 +58,20 @@ const millis = value => value?.toFixed(1);
 /** The first server is this one, which has queried itself at a local address. */
 const serverTable = (comparison, known) =>
   table(t`Name servers`, comparison.servers, server => server.server, [
-    [t`Name server`, server => code(server === comparison.servers[0] ? known.find(({self}) => self).address : server.server)],
-    [t`Status`, server => serverState(server, comparison, known.find(({address}) => address === server.server)), 'wrap'],
+    [
+      t`Name server`,
+      server => code(server === comparison.servers[0] ? known.find(({self}) => self).address : server.server),
+    ],
+    [
+      t`Status`,
+      server =>
+        serverState(
+          server,
+          comparison,
+          known.find(({address}) => address === server.server),
+        ),
+      'wrap',
+    ],
     [t`Clusters`, server => server.answers && number(server.clusters), 'n'],
     [t`Brokers`, server => server.answers && number(server.brokers), 'n'],
     [t`Topics`, server => server.topics !== null && number(server.topics), 'n'],

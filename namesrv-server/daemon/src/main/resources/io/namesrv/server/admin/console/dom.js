@@ -1,6 +1,6 @@
 // Creates elements, updates the page and formats values. Pages are rendered again whenever their data changes. Elements
 // that did not change are reused, so they keep the focus, the selection and the text typed into them.
-import {clause, t, translate} from './language.js';
+import {t, translate} from './language.js';
 
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 const SVG = new Set(['svg', 'rect', 'line', 'polyline']);
@@ -189,7 +189,7 @@ export const code = text => h.code(unbroken(text));
 
 /** Translates a phrase of the API and its values. `link` can return an element for a literal value, such as a name. */
 export function phrase({text, pattern, values}, link = () => null) {
-  if (!pattern) return link(text) || h.bdi(unbroken(visibleName(clause(text))));
+  if (!pattern) return link(text) || h.bdi(unbroken(visibleName(text)));
   return t(pattern.split('{}'), ...values.map(value => phrase(value, link)));
 }
 
@@ -269,10 +269,12 @@ export async function copyLoaded(text, amount) {
   };
   const retry = async () =>
     close(
-      (await copy(text)) ? t`Copied ${amount}.` : t`The browser has not allowed the copy. Download the commands instead.`,
+      (await copy(text))
+        ? t`Copied ${amount}.`
+        : t`The browser has not allowed the copy. Download the commands instead.`,
     );
   announce([t`Loaded ${amount}. `, button(t`Copy now`, retry), ' ', button(t`Cancel`, () => close(''))], Infinity);
-  document.querySelector('#announcement button').focus();
+  document.querySelector('#announcement').querySelector('button').focus();
 }
 
 /** Text with a button that copies it. */

@@ -1,7 +1,22 @@
 import {get, getAll} from './api.js';
-import {badge, brokerLink, cellsOf, count, firstNames, h, hint, number, table, time, toggleButton, topicLink, unbroken} from './dom.js';
-import {detail, t, translate} from './language.js';
-import {PAGE_SIZE, textOf} from './page.js';
+import {
+  badge,
+  brokerLink,
+  cellsOf,
+  count,
+  firstNames,
+  h,
+  hint,
+  number,
+  phrase,
+  table,
+  time,
+  toggleButton,
+  topicLink,
+  unbroken,
+} from './dom.js';
+import {t, textOf, translate} from './language.js';
+import {PAGE_SIZE} from './page.js';
 
 const TONES = {
   error: ['broker_evicted', 'broker_not_available', 'broker_refused', 'snapshot_failed', 'access_refused'],
@@ -138,12 +153,24 @@ const affected = ({topics, brokers, id}) => [
   brokers.size === 1 && id !== null && `/${id}`,
 ];
 
+const markEmpty = value => value === '' && h.span({class: 'muted'}, t`empty`);
+
+const COMPONENTS = {__proto__: null, scanner: t`scanner`, monitor: t`monitor`, peers: t`peers`};
+
+/** The source of an event is an address, a component, `peer ADDRESS` or `NUMBER connections`. */
+function sourceName(source) {
+  const [first, second] = source.split(' ');
+  if (first === 'peer') return t`peer ${unbroken(second ?? '')}`;
+  if (second === 'connections') return count(Number(first), 'connection');
+  return COMPONENTS[source] ?? unbroken(source);
+}
+
 const COLUMNS = [
   [t`Time`, line => time(line.at)],
   [t`Event`, line => badge(tone(line.kind), eventName(line))],
   [t`Object`, affected],
-  [t`Details`, line => !label(line.kind).endsWith(line.text) && unbroken(detail(line.text))],
-  [t`Caused by`, line => links(line.peers, peer => unbroken(detail(peer)))],
+  [t`Details`, line => !label(line.kind).endsWith(line.text) && phrase(line.phrase, markEmpty)],
+  [t`Caused by`, line => links(line.peers, sourceName)],
 ];
 
 export const eventTable = lines =>
@@ -167,12 +194,7 @@ const KINDS = {
 };
 
 /** Returns what the table shows of an event, and the names that a user knows from the commands. */
-const textsOf = event => [
-  ...cellsOf(COLUMNS)(folded([event])[0]).map(textOf),
-  event.kind,
-  event.cluster,
-  event.addr,
-];
+const textsOf = event => [...cellsOf(COLUMNS)(folded([event])[0]).map(textOf), event.kind, event.cluster, event.addr];
 
 /** Returns the query for the selected type. Most topics are removed with their brokers, and not by an operator. */
 const kindQuery = page => ({...page.params('kind'), ...(page.param('kind') === ADMIN_KINDS && {reason: 'deleted'})});
@@ -187,7 +209,8 @@ export function events(page) {
   const newest = () => page.param('until') || (page.from() > 0 && page.param('start'));
   const path = () => {
     const part = !isFiltered() && {limit: PAGE_SIZE, offset: page.from()};
-    return `events?${new URLSearchParams({sort: '-seq', ...kindQuery(page), ...(newest() && {until: newest()}), ...part})}`;
+    const end = newest() && {until: newest()};
+    return `events?${new URLSearchParams({sort: '-seq', ...kindQuery(page), ...end, ...part})}`;
   };
   const read = (requested, signal) => (isFiltered() ? getAll : get)(requested, signal);
   const newerPath = () =>

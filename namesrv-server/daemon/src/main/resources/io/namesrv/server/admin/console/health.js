@@ -1,8 +1,25 @@
 import {connection, getText} from './api.js';
-import {badge, bytes, code, count, duration, h, number, okBadge, stats, table, time, unbroken, url} from './dom.js';
-import {detail, t} from './language.js';
+import {badge, bytes, code, count, duration, h, number, okBadge, phrase, stats, table, time, url} from './dom.js';
+import {t} from './language.js';
 
 const HEADINGS = {ok: t`This server is healthy`, degraded: t`This server is degraded`, down: t`This server is down`};
+
+/** The other checks are named after a setting. */
+const CHECK_NAMES = {
+  scanner: t`scanner`,
+  port: t`port`,
+  eviction: t`eviction`,
+  snapshot: t`snapshot`,
+  connections: t`connections`,
+  queues: t`queues`,
+  memory: t`memory`,
+  brokers: t`brokers`,
+  files: t`files`,
+  transport: t`transport`,
+  logs: t`logs`,
+  views: t`views`,
+  accounts: t`accounts`,
+};
 
 const gauge = (value, max, label) => [h.progress({value, max, 'aria-label': label}), ' '];
 
@@ -11,9 +28,9 @@ const checkItem = check =>
     {'data-key': check.name},
     okBadge(check.ok),
     ' ',
-    h.b(detail(check.name)),
+    h.b(CHECK_NAMES[check.name] ?? check.name),
     t`: `,
-    unbroken(detail(check.detail)),
+    phrase(check.detailPhrase),
   );
 
 const queueTable = queues =>

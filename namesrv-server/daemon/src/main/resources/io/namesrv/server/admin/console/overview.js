@@ -16,7 +16,7 @@ import {
 } from './dom.js';
 import {eventTable, folded, loadNotable} from './events.js';
 import {allBrokers, groupBadge, heartbeat, legend, rank} from './heartbeat.js';
-import {detail, t} from './language.js';
+import {t, textOf} from './language.js';
 import {brokerMap, clusterHeading} from './map.js';
 import {
   isUrgent,
@@ -89,7 +89,7 @@ const serverItem = (server, servers) =>
     code(server.address),
     ' ',
     server.self && h.small(t`this server`),
-    h.div({title: server.failure && detail(server.failure)}, serverState(server, servers)),
+    h.div({title: server.failure && textOf(phrase(server.failurePhrase))}, serverState(server, servers)),
   );
 
 const serverSection = servers =>
@@ -121,7 +121,7 @@ function clusterSection([name, brokers]) {
 }
 
 function removedItem({key, name, id, tone, text, removal}) {
-  const reason = removal.kind !== 'broker_unregistered' && detail(removal.text);
+  const reason = removal.kind !== 'broker_unregistered' && phrase(removal.phrase);
   return h.li({'data-key': key}, badge(tone, text), ' ', brokerLink(name), `/${id} `, time(removal.at), ' ', reason);
 }
 

@@ -2,7 +2,7 @@
 // pages are kept current, report failures and page through lists in the same way.
 import {connection, dispatch} from './api.js';
 import {brokerLink, button, escaped, h, number, phrase, render} from './dom.js';
-import {t} from './language.js';
+import {t, textOf} from './language.js';
 import {problemLines, urgentProblems} from './problems.js';
 import {Source} from './source.js';
 
@@ -209,10 +209,3 @@ export class Page {
 
 /** A page shows invisible characters as escapes, and a Chinese input method types full-width punctuation. */
 const searchable = text => escaped(text).normalize('NFKC').trim().toLowerCase();
-
-/** Returns the text of strings and elements. */
-export const textOf = part =>
-  [part]
-    .flat(Infinity)
-    .map(piece => piece?.textContent ?? (piece || ''))
-    .join('');

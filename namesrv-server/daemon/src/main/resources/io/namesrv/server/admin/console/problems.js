@@ -19,7 +19,7 @@ import {
   url,
   withEscapes,
 } from './dom.js';
-import {clause, t, translate} from './language.js';
+import {t, translate} from './language.js';
 import {Source} from './source.js';
 
 /** The numbers of findings of a check, and of names of a finding, that are shown at first. */
@@ -102,7 +102,7 @@ export const skippedChecks = () =>
     .length;
 
 /** Returns why a check could not inspect everything, or nothing. */
-export const skipReasonOf = name => report?.skipped[name];
+export const skipReasonOf = name => report?.skippedPhrases[name];
 
 export const urgentProblems = page => (problems() ?? []).filter(check => isUrgent(check) && pageOf(check) === page);
 
@@ -202,7 +202,9 @@ function cause({object, groups, topics, phrase: sentence}) {
 /** Returns a function that draws an affected name of a check, as a link if it has a page. */
 export const affectedLink = check => name => {
   if (['topic_unavailable', 'broker_without_topics', 'master_lacks_topics'].includes(check)) return topicLink(name);
-  return check === 'topic_missing' && !name.includes(' ') ? clientLink(name) : unbroken(clause(name));
+  if (check !== 'topic_missing') return unbroken(name);
+  // A peer reports only that it has clients of the topic; its address is the last word.
+  return name.includes(' ') ? t`clients of ${unbroken(name.split(' ').at(-1))}` : clientLink(name);
 };
 
 function affectedNames(check, {id, object, affected, affectedOmitted, phrase: {values}}) {

@@ -1,7 +1,24 @@
 import {namesrvAddr} from './api.js';
 import {commandBlock} from './commands.js';
-import {badge, brokerDataHint, brokerLink, copyable, h, list, number, okBadge, phrase, shellQuoted, table, time, toggleButton, topicLink, unbroken, url, visibleName} from './dom.js';
-import {detail, t} from './language.js';
+import {
+  badge,
+  brokerDataHint,
+  brokerLink,
+  copyable,
+  h,
+  list,
+  number,
+  okBadge,
+  phrase,
+  shellQuoted,
+  table,
+  time,
+  toggleButton,
+  topicLink,
+  url,
+  visibleName,
+} from './dom.js';
+import {t} from './language.js';
 import {card, severityBadge} from './problems.js';
 import {PEER_SECONDS, topicClients} from './usage.js';
 
@@ -57,8 +74,8 @@ function routeDetails(page, name, route) {
   ];
 }
 
-const stepItem = ({ok, broker, text}) =>
-  h.li(okBadge(ok), ' ', broker !== null && [brokerLink(broker), t`: `], unbroken(detail(text)));
+const stepItem = ({ok, broker, phrase: text}) =>
+  h.li(okBadge(ok), ' ', broker !== null && [brokerLink(broker), t`: `], phrase(text));
 
 /** Failed steps come first, because a topic on many brokers has hundreds of steps. */
 function clientResponse(page, {code, bytes, remark, steps, body}) {

@@ -1,15 +1,15 @@
 // Draws which clients query a topic, and which name servers this knowledge comes from.
-import {badge, clientLink, code, duration, h, hint, number, release, table, time, unbroken, withSize} from './dom.js';
-import {detail, t} from './language.js';
+import {badge, clientLink, code, duration, h, hint, number, phrase, release, table, time, withSize} from './dom.js';
+import {t} from './language.js';
 
 /** The interval of requests for which the server queries its peers. */
 export const PEER_SECONDS = 4;
 
-const coveredServer = ({address, covered, since, reason}) =>
+const coveredServer = ({address, covered, since, reasonPhrase}) =>
   h.li(
     {class: 'muted'},
     covered ? t`${code(address)} is covered since ${time(since)}` : t`${code(address)} is not covered`,
-    reason && [t`: `, unbroken(detail(reason))],
+    reasonPhrase && [t`: `, phrase(reasonPhrase)],
   );
 
 /** Draws the servers whose records a response contains, and the `consequence` if some are missing or incomplete. */

@@ -5,6 +5,7 @@ import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.GroupActivity;
 import io.namesrv.server.peer.directory.PeerBrokers;
@@ -65,6 +66,6 @@ final class SamplePeers {
     }
 
     private static PeerView view(String address, PeerBrokers brokers) {
-        return new PeerView(address, "", Instant.EPOCH, 0, "", false, brokers, 0);
+        return new PeerView(address, "", Instant.EPOCH, 0, Phrase.literal(""), false, brokers, 0);
     }
 }

@@ -8,6 +8,7 @@ import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.DiskJournal;
 import io.namesrv.server.file.FaultyFileSystem;
 import io.namesrv.server.file.Quarantine;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -139,7 +140,7 @@ class KVConfigFileTest {
         Path checksums = Files.writeString(Path.of(path + ".crc"), "3015617425 6 kvConfig.json");
         Path lockFile = Files.writeString(Path.of(path + ".lock"), "do not edit this week");
 
-        try (DataFileLock lock = DataFileLock.tryLock(path, "kvConfigPath", "nothing is written")) {
+        try (DataFileLock lock = DataFileLock.tryLock(path, "kvConfigPath", Phrase.literal("nothing is written"))) {
             new KVConfigFile(path, lock).save(ORDERS);
         }
 
@@ -198,8 +199,10 @@ class KVConfigFileTest {
     @Test
     void server_without_the_lock_writes_nothing() throws Exception {
         put("kvConfig.json", "{");
-        try (DataFileLock first = DataFileLock.tryLock(path, "kvConfigPath", "nothing is written here");
-                DataFileLock second = DataFileLock.tryLock(path, "kvConfigPath", "nothing is written here")) {
+        try (DataFileLock first =
+                        DataFileLock.tryLock(path, "kvConfigPath", Phrase.literal("nothing is written here"));
+                DataFileLock second =
+                        DataFileLock.tryLock(path, "kvConfigPath", Phrase.literal("nothing is written here"))) {
             KVConfigFile file = new KVConfigFile(path, second);
 
             assertThat(file.load()).isEmpty();

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor.finding;
 
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.json.RecordJson.Omit;
 import java.time.Instant;
@@ -26,6 +27,7 @@ public record CheckResult(
         String meaning,
         String advice,
         Optional<String> skipped,
+        Optional<Phrase> skippedPhrase,
         @Inline Counts counts,
         long silenced,
         List<Finding> findings,
@@ -84,6 +86,7 @@ public record CheckResult(
                 meaning,
                 advice,
                 skipped,
+                skippedPhrase,
                 new Counts(counts.confirmed(), Map.of()),
                 silenced,
                 confirmed,
@@ -131,6 +134,16 @@ public record CheckResult(
         List<Finding> first =
                 all.stream().limit(Findings.LIMIT).map(Finding::shortened).toList();
         return new CheckResult(
-                name, severity, meaning, advice, skipped, count, silenced, first, unusedSilences, topics);
+                name,
+                severity,
+                meaning,
+                advice,
+                skipped,
+                skippedPhrase,
+                count,
+                silenced,
+                first,
+                unusedSilences,
+                topics);
     }
 }

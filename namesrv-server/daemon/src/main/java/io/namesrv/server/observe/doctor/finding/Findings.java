@@ -2,6 +2,7 @@ package io.namesrv.server.observe.doctor.finding;
 
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.NameSampler;
+import io.namesrv.server.json.Phrase;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.Collection;
@@ -67,7 +68,7 @@ public final class Findings {
     private final Set<String> ids = new HashSet<>();
     private final Map<String, Long> unavailableByGroup = new HashMap<>();
     private final Map<Severity, Long> unconfirmed = new EnumMap<>(Severity.class);
-    private Optional<String> skipped = Optional.empty();
+    private Optional<Phrase> skipped = Optional.empty();
 
     private long silenced;
     private long unavailableTopics;
@@ -155,7 +156,7 @@ public final class Findings {
     }
 
     /** Records why the check cannot inspect everything. */
-    public void skip(String reason) {
+    public void skip(Phrase reason) {
         skipped = Optional.of(reason);
     }
 
@@ -206,6 +207,7 @@ public final class Findings {
                 worst.label(),
                 description.meaning(),
                 description.advice(),
+                skipped.map(Phrase::text),
                 skipped,
                 counts,
                 silenced,

@@ -25,6 +25,7 @@ public record ProblemList(
         List<Problem> items,
         Map<String, Long> omitted,
         Map<String, String> skipped,
+        Map<String, Phrase> skippedPhrases,
         long unavailableTopics,
         boolean moreUnavailableTopics,
         TruncatedNames topicsInDoubt,
@@ -50,8 +51,10 @@ public record ProblemList(
         List<Problem> items = new ArrayList<>();
         Map<String, Long> omitted = new LinkedHashMap<>();
         Map<String, String> skipped = new LinkedHashMap<>();
+        Map<String, Phrase> skippedPhrases = new LinkedHashMap<>();
         for (CheckResult check : report.checks()) {
             check.skipped().ifPresent(reason -> skipped.put(check.name(), reason));
+            check.skippedPhrase().ifPresent(reason -> skippedPhrases.put(check.name(), reason));
             Stream.of(Severity.values())
                     .forEach(severity -> counts.merge(severity.label(), check.total(severity), Long::sum));
             for (Finding finding : check.findings()) {
@@ -83,6 +86,7 @@ public record ProblemList(
                 items,
                 omitted,
                 skipped,
+                skippedPhrases,
                 unavailableTopics,
                 report.checks().stream().anyMatch(check -> check.unavailable().moreUnavailableTopics()),
                 report.topicsInDoubt(),

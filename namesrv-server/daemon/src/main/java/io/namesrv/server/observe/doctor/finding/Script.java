@@ -62,7 +62,7 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
      */
     public static Script of(CheckResult check, Optional<String> repair, Position start, int limit) {
         Builder page = new Builder(limit);
-        check.skipped()
+        check.skippedPhrase()
                 .ifPresent(reason -> page.omit(Phrase.of("The check could not inspect everything: {}.", reason)));
         for (Finding finding : check.findings()) {
             if (repair.isPresent() && !repair.get().equals(finding.repair().name())) {

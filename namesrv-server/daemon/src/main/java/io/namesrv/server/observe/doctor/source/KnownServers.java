@@ -3,6 +3,7 @@ package io.namesrv.server.observe.doctor.source;
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.peer.compare.PeerComparisonJob;
 import io.namesrv.server.peer.directory.NameServerList;
@@ -36,7 +37,8 @@ public final class KnownServers {
             boolean responds,
             Instant since,
             Optional<Integer> brokers,
-            Optional<String> failure) {}
+            Optional<String> failure,
+            Optional<Phrase> failurePhrase) {}
 
     private final NameServerList servedList;
     private final PeerComparisonJob comparisons;
@@ -85,7 +87,8 @@ public final class KnownServers {
     public Report report(int brokers) {
         CommandSuggester suggester = suggester();
         List<Server> servers = new ArrayList<>();
-        servers.add(new Server(suggester.ownAddress(), true, true, start, Optional.of(brokers), Optional.empty()));
+        servers.add(new Server(
+                suggester.ownAddress(), true, true, start, Optional.of(brokers), Optional.empty(), Optional.empty()));
         peers().stream()
                 .filter(PeerView::isKnown)
                 .forEach(peer -> servers.add(new Server(
@@ -95,7 +98,8 @@ public final class KnownServers {
                         peer.since(),
                         Optional.of(peer.brokers().listed().size())
                                 .filter(count -> peer.failure().isEmpty()),
-                        peer.failure())));
+                        peer.failure(),
+                        peer.failure().map(text -> peer.cause()))));
         return new Report(
                 servers,
                 UserText.split(suggester.allAddresses()),

@@ -1,0 +1,57 @@
+package io.namesrv.server.json;
+
+import java.util.List;
+
+/**
+ * The common messages that arrive as finished English, because their source cannot create a {@link Phrase}. The console
+ * translates these, and quotes all others. A text that the server makes for the console does not belong here.
+ */
+public final class ForeignMessages {
+    /** The templates for a {@link PhraseRecognizer}. */
+    public static final List<String> TEMPLATES = List.of(
+            // the transport
+            "no response from {}: {*}",
+            "{*}; the server may require TLS (--tls)",
+            "timed out after {} ms",
+            "no data received for {} ms",
+            "{} requests are already pending",
+            "connection closed",
+            "system busy",
+            "TLS failed: {*}",
+            "tls.server.mode=disabled, but the client uses TLS",
+            "tls.server.mode=enforcing, but the client does not use TLS",
+            "no PROXY header, which proxyProtocolFrom requires from this address",
+            "the request of {} bytes is too large ({})",
+            // the operating system
+            "Connection refused",
+            "Connection refused: {}",
+            "Connection reset by peer",
+            "Connection timed out",
+            "No route to host",
+            "Network is unreachable",
+            "DNS lookup failed for {}",
+            "permission denied",
+            "no such file or directory",
+            "{} already exists",
+            // the remarks of responses, which can come from a peer
+            "{} refused: {*}",
+            "NO_PERMISSION, {*}",
+            "rejected with code {}: {*}",
+            "access denied: this address may not send requests of this type",
+            "access denied: the request needs the signature of an account",
+            "access denied: wrong AccessKey or Signature",
+            "access denied: the account does not have the permission {}",
+            "access denied: only peers can list clients; on that server, set adminAllowCidrs to your operators and name servers, including {}",
+            "broker ID belongs to a greater state version: {}",
+            "broker identity belongs to a live broker: holder={} at {}",
+            "{}: the limit of {} is reached",
+            "{} (expected: {*})");
+
+    private static final PhraseRecognizer RECOGNIZER = new PhraseRecognizer(TEMPLATES);
+
+    private ForeignMessages() {}
+
+    public static Phrase toPhrase(String message) {
+        return RECOGNIZER.recognize(message);
+    }
+}
