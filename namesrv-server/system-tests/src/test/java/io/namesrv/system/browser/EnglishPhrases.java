@@ -1,6 +1,7 @@
 package io.namesrv.system.browser;
 
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Finds English text on a page. Names, values and commands do not count. */
@@ -26,6 +27,26 @@ final class EnglishPhrases {
                 .lines()
                 .filter(text ->
                         TWO_WORDS.matcher(LITERAL.matcher(text).replaceAll("")).find())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the English messages that a Chinese page quotes, because it has no translation for them. */
+    static List<String> quotedIn(Browser browser) {
+        return Pattern.compile("“[^”]*”")
+                .matcher(browser.text("main"))
+                .results()
+                .map(MatchResult::group)
+                .filter(TWO_WORDS.asPredicate())
+                .toList();
+    }
+
+    /** Returns the texts with a blank between Chinese characters, or beside their punctuation. */
+    static List<String> strayBlanksIn(Browser browser) {
+        return browser.script(TEXTS)
+                .toString()
+                .lines()
+                .filter(Pattern.compile("[\\p{IsHan}，。：；）] [\\p{IsHan}，。：；（]").asPredicate())
                 .distinct()
                 .toList();
     }
