@@ -238,13 +238,19 @@ public final class RecordJson {
             return map;
         } else if (raw instanceof Class<?> object && object.isRecord()) {
             Map<?, ?> members = require(value, Map.class, Map.of(), name, "an object");
-            if (value != null
-                    && MEMBERS.get(object).stream().map(Component::name).noneMatch(members::containsKey)) {
+            if (value != null && memberNames(object).noneMatch(members::containsKey)) {
                 throw new ShapeException(name, "of the type " + object.getSimpleName());
             }
             return readRecord(members, object);
         }
         return readScalar(value, raw, name);
+    }
+
+    private static Stream<String> memberNames(Class<?> record) {
+        return MEMBERS.get(record).stream().flatMap(member -> {
+            Class<?> type = member.accessor().getReturnType();
+            return member.inline() && type.isRecord() ? memberNames(type) : Stream.of(member.name());
+        });
     }
 
     private static Object readRecord(Map<?, ?> object, Class<?> type) {
