@@ -46,9 +46,10 @@ record RegistrationScope(Kind kind, long waitMillis) {
      * What the earlier registrations of a group's master have shown.
      *
      * @param size the number of topics in its largest part if it splits its table, and otherwise in its latest table
+     * @param previousSize the number of topics in its previous registration of any kind
      */
-    record Shown(boolean splits, int size) {
-        static final Shown NOTHING = new Shown(false, 0);
+    record Shown(boolean splits, int size, int previousSize) {
+        static final Shown NOTHING = new Shown(false, 0, 0);
 
         /** A master that returns can have another table, but normally has the same settings. */
         Shown to(Sender sender) {
@@ -56,10 +57,11 @@ record RegistrationScope(Kind kind, long waitMillis) {
         }
 
         Shown after(Kind kind, TableOverlap table) {
-            if (kind == Kind.CHANGED_TOPICS) {
-                return this;
-            }
-            return kind == Kind.PART ? new Shown(true, Math.max(size, table.size())) : new Shown(false, table.size());
+            return switch (kind) {
+                case CHANGED_TOPICS -> new Shown(splits, size, table.size());
+                case PART -> new Shown(true, Math.max(size, table.size()), table.size());
+                case WHOLE_TABLE, UNDECIDED -> new Shown(false, table.size(), table.size());
+            };
         }
     }
 
@@ -88,11 +90,13 @@ record RegistrationScope(Kind kind, long waitMillis) {
         boolean sizeOfFullPart =
                 table.size() == DEFAULT_PART_TOPICS || (shown.splits() && table.size() == shown.size());
         boolean smallerThanShown = table.size() < shown.size();
+        boolean repeatsTable = sender == Sender.UNCHANGED && !smallerThanShown;
+        boolean mayFollowFullPart = sender != Sender.CHANGED || table.size() < shown.previousSize();
 
         if (table.builtInTopics() == 0) {
             // A list is smaller than the table, and rarely has a topic for which the server still waits.
             return smallerThanShown && !table.hasAwaitedTopic() ? CHANGED_TOPICS : PART;
-        } else if (table.omitsBuiltInTopic()) {
+        } else if (table.omitsBuiltInTopic() && !repeatsTable) {
             return PART;
         } else if (table.coversGroup()) {
             return whole(USUAL_PERIOD_MILLIS);
@@ -106,9 +110,9 @@ record RegistrationScope(Kind kind, long waitMillis) {
             return whole(NEXT_PART_MILLIS);
         } else if (smallReturn && table.hasOnlyInternalTopics()) {
             return whole(table.omitsSystemTopic() ? USUAL_PERIOD_MILLIS : NEXT_PART_MILLIS); // an empty store
-        } else if (smallerThanShown && shown.splits()) {
+        } else if (smallerThanShown && shown.splits() && mayFollowFullPart) {
             return PART; // the last one
-        } else if (smallerThanShown) {
+        } else if (smallerThanShown && !shown.splits()) {
             return whole(USUAL_PERIOD_MILLIS); // a master begins to split only when its table grows
         } else if (smallReturn && !table.omitsSystemTopic()) {
             return undecided(NEXT_PART_MILLIS); // a last part is at most half of a table, so it would omit some

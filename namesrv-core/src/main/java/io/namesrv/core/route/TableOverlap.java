@@ -17,7 +17,7 @@ import java.util.List;
  * @param coversGroup whether it contains all topics of the group
  * @param omitsRegisteredTopic whether it omits a topic that counts as {@linkplain TopicQueueEntry#isRegistered registered}
  * @param repeatsAllRegistered whether it omits no such topic, and its built-in topics are among them
- * @param hasAwaitedTopic whether it contains a topic that is restored or marked, and that the master is not known to lack
+ * @param hasAwaitedTopic whether it contains a topic that is restored or awaited, and that no whole table has omitted
  * @param hasOnlyInternalTopics whether it is small, and has no topic of an application
  * @param omitsSystemTopic whether it omits a system topic of the group; examined only if a small registration has all built-in topics
  */
@@ -41,7 +41,7 @@ record TableOverlap(
         void add(TopicQueueEntry entry) {
             known++;
             registered += entry.isRegistered() ? 1 : 0;
-            awaited |= !entry.isRegistered() && !entry.omission().isConfirmed();
+            awaited |= !entry.isRegistered() && !entry.omission().isLikely();
         }
     }
 

@@ -28,34 +28,46 @@ final class RegistrationScopeTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                        | size | facts                    | sender    | splits | shown | kind           | wait
-            list                          |    2 | none                     | CHANGED   | false  |    50 | CHANGED_TOPICS |     0
-            empty rest                    |    0 | none                     | CHANGED   | true   |   800 | CHANGED_TOPICS |     0
-            rest with an awaited topic    |    1 | none awaited             | CHANGED   | false  |    50 | PART           |     0
-            as large as the table         |   50 | none                     | CHANGED   | false  |    50 | PART           |     0
-            first part of a new group     | 5000 | none covers              | RETURNED  | false  |     0 | PART           |     0
-            some built-in topics          |   20 | some                     | NEW_STORE | false  |     0 | PART           |     0
-            all topics of the group       |  800 | all covers               | CHANGED   | true   |   800 | WHOLE_TABLE    | 35000
-            repeated version              |  700 | all                      | UNCHANGED | true   |   800 | WHOLE_TABLE    | 35000
-            all that was registered       |  500 | all repeats              | CHANGED   | true   |   500 | WHOLE_TABLE    | 35000
-            the same after a return       |  500 | all repeats              | RETURNED  | false  |     0 | UNDECIDED      | 65000
-            default size of a part        |  800 | all                      | RETURNED  | false  |     0 | PART           |     0
-            shown size of a part          |   20 | all                      | NEW_STORE | true   |    20 | PART           |     0
-            decreased version             |   20 | all omitsSystem          | NEW_STORE | true   |   800 | WHOLE_TABLE    |  3000
-            emptied store                 |   15 | all internal             | RETURNED  | true   |   800 | WHOLE_TABLE    |  3000
-            the same without system topic |   15 | all internal omitsSystem | RETURNED  | false  |     0 | WHOLE_TABLE    | 35000
-            large after a restart         |  100 | all                      | NEW_STORE | false  |     0 | UNDECIDED      | 65000
-            last part                     | 4950 | all                      | CHANGED   | true   |  5000 | PART           |     0
-            last part after a reconnect   |   50 | all                      | RETURNED  | true   |    60 | PART           |     0
-            table after a deletion        |  499 | all                      | CHANGED   | false  |   500 | WHOLE_TABLE    | 35000
-            small return                  |   99 | all                      | RETURNED  | false  |     0 | UNDECIDED      |  3000
-            small without a system topic  |   99 | all omitsSystem          | RETURNED  | false  |     0 | UNDECIDED      | 65000
-            table that may begin to split |  500 | all                      | CHANGED   | false  |   500 | UNDECIDED      | 65000
-            larger than the shown parts   |  900 | all                      | CHANGED   | true   |   500 | UNDECIDED      | 65000
+            # case                        | size | facts                    | sender          | splits | shown | previous | kind           | wait
+            list                          |    2 | none                     | CHANGED         | false  |    50 |       50 | CHANGED_TOPICS |     0
+            empty rest                    |    0 | none                     | CHANGED         | true   |   800 |      800 | CHANGED_TOPICS |     0
+            rest with an awaited topic    |    1 | none awaited             | CHANGED         | false  |    50 |       50 | PART           |     0
+            as large as the table         |   50 | none                     | CHANGED         | false  |    50 |       50 | PART           |     0
+            first part of a new group     | 5000 | none covers              | RETURNED        | false  |     0 |        0 | PART           |     0
+            some built-in topics          |   20 | some                     | NEW_STORE       | false  |     0 |        0 | PART           |     0
+            the same table once more      |   20 | some                     | UNCHANGED       | true   |    20 |       20 | WHOLE_TABLE    | 35000
+            list with a built-in topic    |    2 | some                     | UNCHANGED       | false  |    50 |       50 | PART           |     0
+            all topics of the group       |  800 | all covers               | CHANGED         | true   |   800 |      800 | WHOLE_TABLE    | 35000
+            repeated version              |  700 | all                      | UNCHANGED       | true   |   800 |      800 | WHOLE_TABLE    | 35000
+            all that was registered       |  500 | all repeats              | CHANGED         | true   |   500 |      500 | WHOLE_TABLE    | 35000
+            the same after a return       |  500 | all repeats              | RETURNED        | false  |     0 |        0 | UNDECIDED      | 65000
+            default size of a part        |  800 | all                      | RETURNED        | false  |     0 |        0 | PART           |     0
+            shown size of a part          |   20 | all                      | NEW_STORE       | true   |    20 |       20 | PART           |     0
+            decreased version             |   20 | all omitsSystem          | NEW_STORE       | true   |   800 |      800 | WHOLE_TABLE    |  3000
+            emptied store                 |   15 | all internal             | RETURNED        | true   |   800 |      800 | WHOLE_TABLE    |  3000
+            the same without system topic |   15 | all internal omitsSystem | RETURNED        | false  |     0 |        0 | WHOLE_TABLE    | 35000
+            large after a restart         |  100 | all                      | NEW_STORE       | false  |     0 |        0 | UNDECIDED      | 65000
+            last part                     | 4950 | all                      | CHANGED         | true   |  5000 |     5000 | PART           |     0
+            last part after a gap         | 4950 | all                      | VERSION_SKIPPED | true   |  5000 |     4950 | PART           |     0
+            no full part before it        | 4950 | all                      | CHANGED         | true   |  5000 |     4950 | UNDECIDED      | 65000
+            last part after a reconnect   |   50 | all                      | RETURNED        | true   |    60 |       60 | PART           |     0
+            table after a deletion        |  499 | all                      | CHANGED         | false  |   500 |      500 | WHOLE_TABLE    | 35000
+            small return                  |   99 | all                      | RETURNED        | false  |     0 |        0 | UNDECIDED      |  3000
+            small without a system topic  |   99 | all omitsSystem          | RETURNED        | false  |     0 |        0 | UNDECIDED      | 65000
+            table that may begin to split |  500 | all                      | CHANGED         | false  |   500 |      500 | UNDECIDED      | 65000
+            larger than the shown parts   |  900 | all                      | CHANGED         | true   |   500 |      500 | UNDECIDED      | 65000
             """)
     void classifies(
-            String name, int size, String facts, Sender sender, boolean splits, int shown, Kind kind, long wait) {
-        assertThat(RegistrationScope.of(table(size, facts), sender, new Shown(splits, shown)))
+            String name,
+            int size,
+            String facts,
+            Sender sender,
+            boolean splits,
+            int shown,
+            int previous,
+            Kind kind,
+            long wait) {
+        assertThat(RegistrationScope.of(table(size, facts), sender, new Shown(splits, shown, previous)))
                 .isEqualTo(new RegistrationScope(kind, wait));
     }
 
@@ -72,7 +84,7 @@ final class RegistrationScopeTest {
             """)
     void remembers_the_size(
             boolean splits, int shown, Sender sender, Kind kind, int size, boolean splitsAfter, int shownAfter) {
-        assertThat(new Shown(splits, shown).to(sender).after(kind, table(size, "all")))
-                .isEqualTo(new Shown(splitsAfter, shownAfter));
+        assertThat(new Shown(splits, shown, shown).to(sender).after(kind, table(size, "all")))
+                .isEqualTo(new Shown(splitsAfter, shownAfter, size));
     }
 }

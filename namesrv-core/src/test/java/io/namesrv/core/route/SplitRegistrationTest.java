@@ -196,6 +196,20 @@ final class SplitRegistrationTest {
     }
 
     @Test
+    void master_whose_table_shrinks_to_one_part_is_found_to_lack_a_topic() {
+        partSize = 200;
+        start(390);
+        playPeriod();
+        IntStream.range(0, 200).forEach(i -> deleteAtBroker(topic(i)));
+
+        playPeriod();
+        playPeriod();
+        playPeriod();
+
+        assertThat(entry(topic(0)).omission()).isEqualTo(Omission.CONFIRMED);
+    }
+
+    @Test
     void topic_that_a_split_master_lacks_after_a_restart_is_withheld_in_its_third_period() {
         partSize = 100;
         start(250);

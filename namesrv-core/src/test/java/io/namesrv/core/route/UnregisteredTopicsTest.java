@@ -273,6 +273,28 @@ final class UnregisteredTopicsTest {
     }
 
     @Test
+    void table_without_an_earlier_built_in_topic_loses_the_write_bit_when_it_recurs() {
+        restartWith(OWN, SELF_TEST, ORDERS, BILLS);
+
+        tables.register(actingMaster().version(NEXT_VERSION).topics(OWN, BILLS));
+        tables.register(actingMaster().version(NEXT_VERSION).topics(OWN, BILLS));
+
+        assertThat(tables.perm("orders")).contains(4);
+    }
+
+    @Test
+    void repaired_topic_does_not_hide_a_later_omission() {
+        tables.register(actingMaster().version(counter(10)).topics(OWN, TBW102, ORDERS, BILLS));
+        tables.register(actingMaster().version(counter(11)).topics(OWN, TBW102, BILLS));
+        tables.register(actingMaster().version(counter(12)).topics(ORDERS));
+        tables.register(actingMaster().version(counter(13)).topics(OWN, TBW102, ORDERS));
+
+        scanAfter(65_001);
+
+        assertThat(entry("bills").omission()).isEqualTo(Omission.CONFIRMED);
+    }
+
+    @Test
     void deadline_confirms_an_omission_but_withholds_no_topic() {
         restartWith(OWN, ORDERS, BILLS);
         tables.register(actingMaster().version(NEXT_VERSION).topics(OWN, BILLS));
