@@ -30,6 +30,14 @@ record ExpectedQueues(Map<String, List<TopicQueueEntry>> byTopic) {
                 && current.declared().readQueueNums() < expected.declared().readQueueNums();
     }
 
+    /** Returns whether any master has the topic with fewer read queues than it had. */
+    boolean isReduced(String topic, List<TopicQueueEntry> queues) {
+        return byTopic.getOrDefault(topic, List.of()).stream()
+                .anyMatch(expected -> onSameGroup(queues, expected)
+                        .filter(current -> isReduced(current, expected))
+                        .isPresent());
+    }
+
     static Optional<TopicQueueEntry> onSameGroup(List<TopicQueueEntry> queues, TopicQueueEntry other) {
         return queues.stream()
                 .filter(entry -> entry.brokerName().equals(other.brokerName()))

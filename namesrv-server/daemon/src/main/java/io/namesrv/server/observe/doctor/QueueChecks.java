@@ -30,13 +30,20 @@ final class QueueChecks {
                         && hasOtherGroup(cluster, share.model().brokerName())) {
                     // A topic whose other group is lost needs that group back, not a new placement.
                     findings.addAll(
-                            share.placement().topics().stream()
+                            withoutReduced(share, inspection).stream()
                                     .filter(topic -> !inspection.lostQueues().containsKey(topic))
                                     .toList(),
                             topic -> describeSingle(topic, share.model(), cluster, inspection.suggester()));
                 }
             });
         }
+    }
+
+    /** A command with the present numbers of a reduced topic would undo the repair of its lost store. */
+    private static List<String> withoutReduced(ClusterBalance.Share share, Inspection inspection) {
+        return share.placement().topics().stream()
+                .filter(topic -> !inspection.expected().isReduced(topic, share.queues()))
+                .toList();
     }
 
     private static boolean hasOtherGroup(ClusterBalance cluster, String group) {
@@ -65,7 +72,7 @@ final class QueueChecks {
                 List<String> topics = share.placement().topics();
                 if (isUneven(cluster, share.queues()) && reported.add(topics.get(0))) {
                     findings.addAll(
-                            topics,
+                            withoutReduced(share, inspection),
                             topic -> describeUneven(
                                     topic, activeQueues(cluster, share), cluster, inspection.suggester()));
                 }

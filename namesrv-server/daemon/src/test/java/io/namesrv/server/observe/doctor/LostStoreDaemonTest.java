@@ -111,6 +111,19 @@ class LostStoreDaemonTest {
     }
 
     @Test
+    void no_other_command_undoes_the_repair_of_a_reduced_topic() throws Exception {
+        returnEmptyToSlave();
+        server.register(newStore(301, 4, TOPICS), broker(2).topics(new Topic("b2"), new Topic("orders-0").queues(6)));
+
+        assertThat(server.commands("topic_on_one_broker", "uneven_queues")).isEmpty();
+
+        server.register(newStore(601, 8, TOPICS));
+        assertThat(server.commands("topic_on_one_broker", "uneven_queues"))
+                .hasSize(300)
+                .allMatch(command -> command.contains(" -r 8 -w 8 "));
+    }
+
+    @Test
     void operator_can_reduce_the_queues_of_a_healthy_master_also_while_the_server_is_down() throws Exception {
         server.register(master);
         server.register(withQueues(6, TOPICS).counter(700));

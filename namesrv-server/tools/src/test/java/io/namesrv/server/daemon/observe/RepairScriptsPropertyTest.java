@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.testing.HasLongRun;
 import io.namesrv.core.testing.NeedsPosix;
@@ -61,6 +62,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         boolean running = true;
         int permission = 6;
         long counter = 1;
+        long storeMillis = 1_700_000_000_000L;
 
         Group(int number) {
             identity = TestBroker.numbered(number);
@@ -70,7 +72,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         TestBroker broker() {
             Stream<Topic> own =
                     Stream.of("c1", identity.name(), "SELF_TEST_TOPIC").map(Topic::new);
-            return identity.counter(counter)
+            return identity.dataVersion(new DataVersion(0, storeMillis, counter))
                     .topics(Stream.concat(own, store.values().stream())
                             .map(topic -> permission == 6 ? topic : topic.perm(permission))
                             .toArray(Topic[]::new));
@@ -137,7 +139,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         Group group = groups.get(random.nextInt(GROUPS));
         String name = group.identity.name();
         String topic = TOPICS.get(random.nextInt(TOPICS.size()));
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(10)) {
             case 0, 1, 2 -> {
                 boolean all = random.nextBoolean();
                 group.store.keySet().removeIf(any -> all || random.nextBoolean());
@@ -163,12 +165,31 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                 groups.stream().filter(each -> each.store.remove(topic) != null).forEach(each -> each.counter++);
                 daemon.request(Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", topic));
             }
+            case 7, 8 -> loseStore(group, random);
             default -> {
                 history.add("query new names");
                 queried.addAll(List.of("invoices", "paymnets", "not legal"));
             }
         }
         group.counter++;
+    }
+
+    /** The master crashes and starts empty. Sends then create some of its topics again, with one queue. */
+    private void loseStore(Group group, Random random) throws IOException {
+        if (!group.running) {
+            return;
+        }
+        daemon.request(group.identity.unregister());
+        daemon.awaitGroupRemoved(group.identity.name());
+        List<String> created = group.store.keySet().stream()
+                .filter(any -> random.nextBoolean())
+                .toList();
+        group.store.clear();
+        group.counter = 0;
+        group.storeMillis += 100_000;
+        daemon.register(group.broker());
+        created.forEach(topic -> group.store.put(topic, new Topic(topic).queues(1)));
+        history.add(group.identity.name() + " has a new store with " + created);
     }
 
     /** Plays three periods, in which brokers register and the client queries its topics. */
