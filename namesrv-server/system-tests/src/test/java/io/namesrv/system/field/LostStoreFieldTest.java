@@ -47,6 +47,7 @@ final class LostStoreFieldTest {
     private static final int GET_ALL_SUBSCRIPTION_GROUP_CONFIG = 201;
     private static final int GET_TOPIC_STATS_INFO = 202;
     private static final int QUEUES = 8;
+    private static final String GROUPS_STEP = "5. Restore the consumer groups";
 
     /** Keeps the slave's log ahead of the empty master's, as that of a broker in production is. */
     private static final int EARLY_MESSAGES = 1_200;
@@ -119,11 +120,12 @@ final class LostStoreFieldTest {
         run("4. Restore the topics", 0, master);
         assertThat(shell.run(ManualCommands.inlineCommand("operate.md", "4. Restore the topics", "sh "), Map.of()))
                 .contains("success");
-        restoreConsumerGroups(readUntil);
-
-        assertGroupIsWhole(RESTING, restingOffsets, replicated);
+        createConsumerGroups();
         long earlier = clients.messages(ACTIVE).count();
         clients.start(ACTIVE);
+        resetOffsets(readUntil);
+
+        assertGroupIsWhole(RESTING, restingOffsets, replicated);
         await().atMost(REPLICATION_LIMIT)
                 .untilAsserted(
                         () -> assertThat(clients.messages(ACTIVE).skip(earlier).collect(Collectors.toSet()))
@@ -205,14 +207,17 @@ final class LostStoreFieldTest {
         run("3. Start the brokers", 0, master);
     }
 
-    private void restoreConsumerGroups(String readUntil) throws Exception {
-        String heading = "5. Restore the consumer groups";
-        assertThat(run(heading, 0, master).lines()).contains(RESTING, ACTIVE);
+    private void createConsumerGroups() throws Exception {
+        assertThat(run(GROUPS_STEP, 0, master).lines()).contains(RESTING, ACTIVE);
         for (String group : List.of(RESTING, ACTIVE)) {
-            assertThat(shell.run(block(heading, 1).replace("billing", group), Map.of()))
+            assertThat(shell.run(block(GROUPS_STEP, 1).replace("billing", group), Map.of()))
                     .contains("success");
         }
-        String reset = block(heading, 2).replace("billing", ACTIVE).replaceFirst("'.*'", "'" + readUntil + "'");
+    }
+
+    private void resetOffsets(String readUntil) throws Exception {
+        await().atMost(REPLICATION_LIMIT).until(() -> offsets(master, ACTIVE).size() == QUEUES);
+        String reset = block(GROUPS_STEP, 2).replace("billing", ACTIVE).replaceFirst("'.*'", "'" + readUntil + "'");
         assertThat(shell.run(reset, Map.of())).contains("broker-a").doesNotContain("Exception");
     }
 
