@@ -1,7 +1,5 @@
 package io.namesrv.server.observe.doctor;
 
-import io.namesrv.server.json.RecordJson;
-import io.namesrv.server.route.change.StoredLosses;
 import static io.namesrv.server.observe.doctor.RestartableServer.WAITING_MILLIS;
 import static io.namesrv.server.observe.doctor.RestartableServer.textOf;
 import static io.namesrv.server.support.ProblemsFixture.broker;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.route.change.StoredLosses;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import java.io.IOException;

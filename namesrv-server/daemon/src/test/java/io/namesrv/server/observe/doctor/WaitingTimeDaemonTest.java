@@ -1,8 +1,5 @@
 package io.namesrv.server.observe.doctor;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
 import static io.namesrv.server.observe.doctor.RestartableServer.WAITING_MILLIS;
 import static io.namesrv.server.observe.doctor.RestartableServer.textOf;
 import static io.namesrv.server.support.ProblemsFixture.broker;
@@ -14,8 +11,11 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests what a server reports about the brokers that it has not heard since its start. */
 class WaitingTimeDaemonTest {

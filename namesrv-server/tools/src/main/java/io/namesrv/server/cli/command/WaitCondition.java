@@ -1,6 +1,5 @@
 package io.namesrv.server.cli.command;
 
-import io.namesrv.server.observe.doctor.finding.Waiting;
 import io.namesrv.core.Plurals;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.MasterAddress;
@@ -14,6 +13,7 @@ import io.namesrv.server.cli.command.AdminClient.Response;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.observe.doctor.finding.Waiting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -94,7 +94,7 @@ final class WaitCondition {
                 break;
             }
         }
-                return awaitsRestored && missing.isEmpty() ? checkAwaited(client) : missing;
+        return awaitsRestored && missing.isEmpty() ? checkAwaited(client) : missing;
     }
 
     /** Returns the brokers for which the server itself still waits, such as those whose port was closed at its start. */

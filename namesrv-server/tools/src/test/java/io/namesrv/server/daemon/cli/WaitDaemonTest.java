@@ -1,6 +1,5 @@
 package io.namesrv.server.daemon.cli;
 
-import io.namesrv.server.support.Http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +9,7 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -37,8 +37,11 @@ class WaitDaemonTest {
     private final int adminPort = FreePorts.forServer();
 
     @RegisterExtension
-    final TestDaemon daemon =
-            new TestDaemon().with(clock).with("adminPort", adminPort).with("routeSnapshotEnable", true).with("scanNotActiveBrokerInterval", 100);
+    final TestDaemon daemon = new TestDaemon()
+            .with(clock)
+            .with("adminPort", adminPort)
+            .with("routeSnapshotEnable", true)
+            .with("scanNotActiveBrokerInterval", 100);
 
     private Result check(String... options) {
         pause();
@@ -143,7 +146,9 @@ class WaitDaemonTest {
 
     @Test
     void stopped_broker_of_this_machine_is_missing_until_the_waiting_time_ends() throws Exception {
-        TestBroker stopped = TestBroker.numbered(2).addr("127.0.0.1:" + FreePorts.forServer()).with("haServerAddr", "127.0.0.1:10912");
+        TestBroker stopped = TestBroker.numbered(2)
+                .addr("127.0.0.1:" + FreePorts.forServer())
+                .with("haServerAddr", "127.0.0.1:10912");
         daemon.register(TestBroker.master(), stopped);
         daemon.restart();
         daemon.register(TestBroker.master());

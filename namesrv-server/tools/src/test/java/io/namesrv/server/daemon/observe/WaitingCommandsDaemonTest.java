@@ -41,6 +41,7 @@ final class WaitingCommandsDaemonTest extends ProblemsFixture {
     @Test
     void explain_and_impact_state_that_they_rest_on_restored_routes() {
         assertThat(outputOf("explain", "orders")).contains("This result rests on restored routes");
-        assertThat(new CliInvocation(daemon.home()).run("impact", "b2").out()).contains("This result rests on restored routes", "waits for b1/0");
+        assertThat(new CliInvocation(daemon.home()).run("impact", "b2").out())
+                .contains("This result rests on restored routes", "waits for b1/0");
     }
 }
