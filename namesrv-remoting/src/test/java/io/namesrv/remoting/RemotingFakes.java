@@ -1,8 +1,8 @@
 package io.namesrv.remoting;
 
 import io.namesrv.core.testing.CallingThreadPool;
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
+import io.namesrv.remoting.netty.Capacity;
+import io.namesrv.remoting.netty.ConnectionPolicy;
 import io.namesrv.remoting.protocol.FastHeaderParser;
 import io.namesrv.remoting.protocol.PreparedResponse;
 import io.namesrv.remoting.protocol.RemotingCommand;

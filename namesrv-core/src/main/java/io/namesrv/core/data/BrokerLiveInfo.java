@@ -1,7 +1,6 @@
 package io.namesrv.core.data;
 
 import io.namesrv.core.data.Registration.Broker;
-import io.namesrv.core.internal.Lease;
 
 /**
  * An entry of {@code brokerLiveTable}: one registered broker process.

@@ -2,7 +2,6 @@ package io.namesrv.core.kv;
 
 import io.namesrv.core.Listeners;
 import io.namesrv.core.data.LimitExceeded;
-import io.namesrv.core.internal.KVChange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

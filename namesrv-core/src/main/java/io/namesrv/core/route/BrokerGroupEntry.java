@@ -1,7 +1,6 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.BrokerData;
-import io.namesrv.core.internal.Digest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

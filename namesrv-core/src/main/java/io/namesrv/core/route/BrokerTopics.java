@@ -3,7 +3,6 @@ package io.namesrv.core.route;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.internal.Digest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

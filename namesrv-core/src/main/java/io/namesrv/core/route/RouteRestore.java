@@ -2,6 +2,7 @@ package io.namesrv.core.route;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RestoreResult;
 import io.namesrv.core.data.RouteChange.Cause;
@@ -10,7 +11,6 @@ import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteSnapshot.Topic;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
-import io.namesrv.core.internal.Lease;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

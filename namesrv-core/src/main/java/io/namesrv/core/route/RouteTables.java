@@ -12,7 +12,6 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.route.internal.RequestOrigin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -19,7 +19,6 @@ import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteChange.WriteStopEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
-import io.namesrv.core.route.internal.RequestOrigin;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

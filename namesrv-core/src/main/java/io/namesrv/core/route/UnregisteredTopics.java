@@ -1,12 +1,12 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.PauseAwareClock;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.SendTarget;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RegistrationScope.Kind;
 import io.namesrv.core.route.RegistrationScope.Sender;
 import io.namesrv.core.route.TableRound.Protection;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.namesrv.core.data.LimitExceeded;
-import io.namesrv.core.internal.KVChange;
 import io.namesrv.core.kv.KVConfigManager.Limits;
 import java.io.IOException;
 import java.util.ArrayDeque;

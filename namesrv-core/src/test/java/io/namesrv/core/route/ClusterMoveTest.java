@@ -21,13 +21,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.ClusterInfo;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;

@@ -14,9 +14,9 @@ import static io.namesrv.core.route.SampleBrokers.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerRemovalResult;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.MinBrokerIdChange;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.List;

@@ -17,10 +17,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerRemovalResult;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.TestRoutes;
 import java.util.List;

@@ -13,9 +13,9 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicConfig;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.Set;

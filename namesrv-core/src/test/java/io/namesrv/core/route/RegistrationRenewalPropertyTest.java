@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RouteChangeBatch;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RandomRouteOperations.Add;
 import io.namesrv.core.route.RandomRouteOperations.Close;
 import io.namesrv.core.route.RandomRouteOperations.DeleteTopic;

@@ -21,6 +21,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult;
@@ -31,7 +32,6 @@ import io.namesrv.core.data.RegistrationRenewal;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.TestRoutes;

@@ -23,6 +23,7 @@ import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.Registration.FilterServers;
@@ -30,7 +31,6 @@ import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import io.namesrv.core.testing.TestRoutes;
 import java.util.List;

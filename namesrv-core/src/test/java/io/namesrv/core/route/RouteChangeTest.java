@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -41,7 +42,6 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.VersionedRoute;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.Collections;

@@ -18,7 +18,6 @@ import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.route.internal.RequestOrigin;
 import io.namesrv.core.testing.TestRoutes;
 import java.util.HashSet;
 import java.util.List;

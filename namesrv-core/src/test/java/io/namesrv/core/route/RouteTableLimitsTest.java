@@ -19,6 +19,7 @@ import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.LimitExceeded;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RegisterBrokerResult.LimitReached;
@@ -26,7 +27,6 @@ import io.namesrv.core.data.RegisterTopicResult;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicConfig;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;

@@ -24,7 +24,6 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.route.internal.RequestOrigin;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.TestRoutes;
 import java.util.ArrayList;

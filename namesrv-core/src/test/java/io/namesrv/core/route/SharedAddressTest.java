@@ -15,7 +15,6 @@ import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.route.SampleBrokers.TestTables;
-import io.namesrv.core.route.internal.RequestOrigin;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,12 +12,12 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.LimitExceeded;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicConfig;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.Set;

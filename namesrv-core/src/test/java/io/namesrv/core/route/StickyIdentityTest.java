@@ -19,12 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.BrokerIdentityPolicy;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RegisterBrokerResult;
 import io.namesrv.core.data.RegisterBrokerResult.IdentityConflict;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.List;

@@ -21,13 +21,13 @@ import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.Registration;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.SampleBrokers.QueryResults;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;

@@ -15,6 +15,7 @@ import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
@@ -23,7 +24,6 @@ import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RandomRouteOperations.Operation;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import io.namesrv.core.testing.FakeMonotonicClock;

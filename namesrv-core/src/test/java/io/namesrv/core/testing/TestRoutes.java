@@ -7,11 +7,11 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteTableLimits;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.route.RequestOrigin;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.core.route.internal.RequestOrigin;
 
 /** Creates route tables and their entries with default values. */
 public final class TestRoutes {

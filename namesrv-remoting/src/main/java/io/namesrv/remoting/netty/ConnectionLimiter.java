@@ -1,7 +1,5 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -3,7 +3,6 @@ package io.namesrv.remoting.netty;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
 import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.time.Duration;

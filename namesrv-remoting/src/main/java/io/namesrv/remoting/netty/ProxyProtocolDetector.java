@@ -1,7 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.netty.RejectedConnection.Cause;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,8 +1,7 @@
 package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CloseReason;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
-import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.netty.RejectedConnection.Cause;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.netty.buffer.ByteBuf;

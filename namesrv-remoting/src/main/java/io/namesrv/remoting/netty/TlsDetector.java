@@ -1,6 +1,6 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.netty.RejectedConnection.Cause;
 import io.namesrv.remoting.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.namesrv.remoting.netty;
 
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;

@@ -1,6 +1,5 @@
 package io.namesrv.remoting.protocol;
 
-import io.namesrv.remoting.internal.Utf8;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.namesrv.remoting.protocol;
 
-import io.namesrv.remoting.internal.Utf8;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;

@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.RemotingFakes;
+import io.namesrv.remoting.netty.Capacity.Bound;
 import io.namesrv.remoting.netty.ConnectionLimiter.Caller;
 import io.namesrv.remoting.netty.ConnectionLimiter.Excess;
 import io.namesrv.remoting.netty.ConnectionLimiter.Permit;
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.netty.util.NetUtil;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,8 +3,7 @@ package io.namesrv.remoting.netty;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.remoting.netty.internal.RejectedConnection;
-import io.namesrv.remoting.netty.internal.RejectedConnection.Cause;
+import io.namesrv.remoting.netty.RejectedConnection.Cause;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -2,7 +2,6 @@ package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CidrSet;
 import io.namesrv.remoting.RemotingFakes;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import io.namesrv.remoting.protocol.HeaderLimits;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.netty.channel.WriteBufferWaterMark;

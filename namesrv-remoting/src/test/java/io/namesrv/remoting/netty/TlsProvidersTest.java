@@ -5,9 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.namesrv.remoting.CidrSet;
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
-import io.namesrv.remoting.netty.internal.TlsCost;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;

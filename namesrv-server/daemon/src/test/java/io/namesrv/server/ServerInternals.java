@@ -5,7 +5,7 @@ import io.namesrv.core.PauseAwareClock;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.LinkState;
 import io.namesrv.remoting.RequestExecutor;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
+import io.namesrv.remoting.netty.ConnectionPolicy;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.server.config.ConfigKeys;

@@ -2,7 +2,7 @@ package io.namesrv.server.bench;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.namesrv.remoting.internal.ListeningSockets;
+import io.namesrv.remoting.ListeningSockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

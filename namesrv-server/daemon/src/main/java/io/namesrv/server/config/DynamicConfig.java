@@ -1,8 +1,8 @@
 package io.namesrv.server.config;
 
 import io.namesrv.core.Listeners;
-import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.remoting.protocol.Utf8;
 import io.namesrv.server.config.ConfigException.Forbidden;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.DataFileLock;

@@ -1,9 +1,9 @@
 package io.namesrv.server.config;
 
+import io.namesrv.remoting.netty.Capacity;
+import io.namesrv.remoting.netty.Capacity.Bound;
+import io.namesrv.remoting.netty.ConnectionPolicy;
 import io.namesrv.remoting.netty.RemotingServer;
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

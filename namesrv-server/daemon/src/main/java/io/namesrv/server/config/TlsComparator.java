@@ -4,7 +4,7 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
-import io.namesrv.remoting.tls.internal.TlsProbe;
+import io.namesrv.remoting.tls.TlsProbe;
 import io.namesrv.server.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

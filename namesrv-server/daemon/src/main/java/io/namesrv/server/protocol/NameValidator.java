@@ -2,8 +2,8 @@ package io.namesrv.server.protocol;
 
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.remoting.protocol.Utf8;
 import io.namesrv.server.client.wire.TopicJson;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.LimitKeys;

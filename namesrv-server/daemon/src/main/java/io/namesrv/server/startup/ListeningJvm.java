@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.namesrv.remoting.internal.ListeningSockets;
+import io.namesrv.remoting.ListeningSockets;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.file.FileOperations;
 import io.namesrv.server.file.TextFile;

@@ -1,10 +1,10 @@
 package io.namesrv.server.startup;
 
-import io.namesrv.remoting.internal.ListeningSockets;
+import io.namesrv.remoting.ListeningSockets;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
-import io.namesrv.remoting.tls.internal.TlsProbe;
+import io.namesrv.remoting.tls.TlsProbe;
 import io.namesrv.server.client.ServerDescription;
 import io.namesrv.server.config.ConfigFormatter;
 import io.namesrv.server.config.ConfigKey;

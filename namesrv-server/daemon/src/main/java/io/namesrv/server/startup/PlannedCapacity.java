@@ -1,10 +1,10 @@
 package io.namesrv.server.startup;
 
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
-import io.namesrv.remoting.netty.internal.ConnectionPolicy;
-import io.namesrv.remoting.netty.internal.FileDescriptorLimit;
-import io.namesrv.remoting.netty.internal.TlsCost;
+import io.namesrv.remoting.netty.Capacity;
+import io.namesrv.remoting.netty.Capacity.Bound;
+import io.namesrv.remoting.netty.ConnectionPolicy;
+import io.namesrv.remoting.netty.FileDescriptorLimit;
+import io.namesrv.remoting.netty.TlsCost;
 import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.server.config.LimitKeys;

@@ -1,7 +1,7 @@
 package io.namesrv.server.startup;
 
-import io.namesrv.remoting.internal.ListeningSockets;
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.ListeningSockets;
+import io.namesrv.remoting.SocketErrors;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsMode;

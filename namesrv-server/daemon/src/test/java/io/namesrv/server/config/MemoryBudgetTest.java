@@ -1,12 +1,12 @@
 package io.namesrv.server.config;
 
-import static io.namesrv.remoting.netty.internal.ConnectionPolicy.PLAIN_BYTES;
+import static io.namesrv.remoting.netty.ConnectionPolicy.PLAIN_BYTES;
 import static io.namesrv.server.config.ConfigFixtures.loaded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.namesrv.remoting.netty.internal.Capacity;
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.remoting.netty.Capacity;
+import io.namesrv.remoting.netty.Capacity.Bound;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

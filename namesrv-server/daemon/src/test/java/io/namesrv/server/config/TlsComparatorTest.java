@@ -8,7 +8,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.namesrv.remoting.tls.TlsOptions;
-import io.namesrv.remoting.tls.internal.TlsProbe;
+import io.namesrv.remoting.tls.TlsProbe;
 import io.namesrv.server.support.MutualTls;
 import io.namesrv.server.support.TestAuthority;
 import io.namesrv.server.support.TestDaemon;

@@ -3,7 +3,7 @@ package io.namesrv.server.support;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.RejectedConnection;
 import java.net.InetSocketAddress;
 import java.util.function.BooleanSupplier;
 

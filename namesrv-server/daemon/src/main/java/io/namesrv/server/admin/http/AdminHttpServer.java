@@ -1,6 +1,6 @@
 package io.namesrv.server.admin.http;
 
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;

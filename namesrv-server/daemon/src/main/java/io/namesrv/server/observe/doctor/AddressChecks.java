@@ -2,8 +2,8 @@ package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.ConnectionStats;
 import io.namesrv.remoting.PeerType;

@@ -1,8 +1,8 @@
 package io.namesrv.server.observe.status;
 
 import io.namesrv.remoting.RequestExecutor;
+import io.namesrv.remoting.netty.Capacity;
 import io.namesrv.remoting.netty.RemotingServer;
-import io.namesrv.remoting.netty.internal.Capacity;
 import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;

@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.compare;
 
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import io.namesrv.server.json.TruncatedNames;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.compare;
 
-import io.namesrv.core.internal.RouteDigests;
+import io.namesrv.core.route.RouteDigests;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.peer.directory.PeerClient;
 import io.namesrv.server.peer.directory.PeerDirectory;

@@ -1,7 +1,7 @@
 package io.namesrv.server.peer.compare;
 
 import com.alibaba.fastjson2.JSON;
-import io.namesrv.core.internal.RouteDigests;
+import io.namesrv.core.route.RouteDigests;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;

@@ -1,7 +1,7 @@
 package io.namesrv.server.peer.compare;
 
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.TopicKind;
-import io.namesrv.core.internal.Lease;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.compare;
 
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.RefusedException;

@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.compare;
 
-import io.namesrv.remoting.internal.ListeningSockets;
+import io.namesrv.remoting.ListeningSockets;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.client.ServerDescription;
 import io.namesrv.server.json.Phrase;

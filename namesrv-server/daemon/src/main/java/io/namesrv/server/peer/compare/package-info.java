@@ -8,7 +8,7 @@
  * {@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
  *
  * <p>A comparison only reports differences. The package {@code peer.repair} copies missing data from peers, and
- * {@link io.namesrv.core.internal.Lease} explains how a server borrows a missing broker.
+ * {@link io.namesrv.core.data.Lease} explains how a server borrows a missing broker.
  */
 @NullMarked
 package io.namesrv.server.peer.compare;

@@ -1,9 +1,9 @@
 package io.namesrv.server.peer.directory;
 
 import io.namesrv.core.data.BrokerOffer;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.server.route.kv.ChangeTime;
 import java.util.ArrayList;
 import java.util.List;

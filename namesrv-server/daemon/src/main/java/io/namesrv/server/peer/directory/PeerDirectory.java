@@ -2,7 +2,7 @@ package io.namesrv.server.peer.directory;
 
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.namesrv.remoting.netty.NoResponseException;
 import io.namesrv.remoting.protocol.Credentials;
 import io.namesrv.remoting.protocol.UntrustedText;

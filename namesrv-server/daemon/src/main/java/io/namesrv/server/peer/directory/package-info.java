@@ -3,7 +3,7 @@
  * servers that clients and brokers fetch over HTTP.
  *
  * <p>{@link io.namesrv.server.protocol.PeerQuery} lists the queries between name servers.
- * {@link io.namesrv.core.internal.Lease} explains how the polls keep a borrowed broker in the routes.
+ * {@link io.namesrv.core.data.Lease} explains how the polls keep a borrowed broker in the routes.
  */
 @NullMarked
 package io.namesrv.server.peer.directory;

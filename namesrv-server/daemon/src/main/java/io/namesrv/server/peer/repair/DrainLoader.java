@@ -2,7 +2,7 @@ package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.peer.directory.DrainChange;
 import io.namesrv.server.peer.directory.PeerView;

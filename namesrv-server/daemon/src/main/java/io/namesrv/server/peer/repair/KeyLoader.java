@@ -1,6 +1,6 @@
 package io.namesrv.server.peer.repair;
 
-import io.namesrv.core.internal.KVChange;
+import io.namesrv.core.kv.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.remoting.LogRateLimiter;

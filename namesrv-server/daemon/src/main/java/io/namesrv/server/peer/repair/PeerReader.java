@@ -4,7 +4,7 @@ import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.namesrv.remoting.netty.ClientOptions;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;

@@ -2,9 +2,9 @@ package io.namesrv.server.peer.repair;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.BrokerOffer;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.server.peer.directory.PeerView;
 import java.util.ArrayList;
 import java.util.Comparator;

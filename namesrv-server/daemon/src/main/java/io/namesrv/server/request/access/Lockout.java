@@ -1,6 +1,6 @@
 package io.namesrv.server.request.access;
 
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.json.Labeled;

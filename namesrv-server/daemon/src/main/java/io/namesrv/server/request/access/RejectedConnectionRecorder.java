@@ -1,7 +1,7 @@
 package io.namesrv.server.request.access;
 
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.netty.internal.RejectedConnection;
+import io.namesrv.remoting.netty.RejectedConnection;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;

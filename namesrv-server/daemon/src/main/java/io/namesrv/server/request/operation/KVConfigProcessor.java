@@ -1,15 +1,15 @@
 package io.namesrv.server.request.operation;
 
-import io.namesrv.core.internal.KVChange;
+import io.namesrv.core.kv.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.LogRateLimiter;
-import io.namesrv.remoting.internal.Utf8;
 import io.namesrv.remoting.protocol.ExtFields;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.remoting.protocol.Utf8;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
 import io.namesrv.server.config.LimitKeys;

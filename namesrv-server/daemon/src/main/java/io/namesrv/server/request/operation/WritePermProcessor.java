@@ -3,7 +3,7 @@ package io.namesrv.server.request.operation;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.WritePermResult;
-import io.namesrv.core.internal.KVChange;
+import io.namesrv.core.kv.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.kv.KVUpdateResult;
 import io.namesrv.core.route.RouteInfoManager;

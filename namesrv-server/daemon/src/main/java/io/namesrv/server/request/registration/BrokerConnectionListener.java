@@ -2,7 +2,7 @@ package io.namesrv.server.request.registration;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.CloseReason;
 import io.namesrv.remoting.Connection;

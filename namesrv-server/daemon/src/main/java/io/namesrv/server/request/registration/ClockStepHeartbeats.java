@@ -2,8 +2,8 @@ package io.namesrv.server.request.registration;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.route.RequestOrigin;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.core.route.internal.RequestOrigin;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.server.route.change.RouteChangePublisher;

@@ -2,11 +2,11 @@ package io.namesrv.server.request.registration;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.RegisterBrokerResult.Registered;
 import io.namesrv.core.data.RegistrationConflict;
 import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.SkippedTopics;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;

@@ -1,7 +1,7 @@
 package io.namesrv.server.route.change;
 
 import io.namesrv.core.MonotonicClock;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import java.time.Duration;
 import java.util.OptionalLong;
 

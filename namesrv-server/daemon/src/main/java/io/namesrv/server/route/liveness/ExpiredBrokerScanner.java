@@ -2,8 +2,8 @@ package io.namesrv.server.route.liveness;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.ScanResult;
-import io.namesrv.core.internal.Lease;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;

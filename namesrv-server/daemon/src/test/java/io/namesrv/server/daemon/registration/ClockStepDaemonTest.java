@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.DaemonConnection;

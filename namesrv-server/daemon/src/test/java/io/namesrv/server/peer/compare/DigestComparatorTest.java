@@ -2,8 +2,8 @@ package io.namesrv.server.peer.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.namesrv.core.internal.KVChange;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
+import io.namesrv.core.kv.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.PeerType;
 import io.namesrv.remoting.protocol.RequestCode;

@@ -15,7 +15,7 @@ import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.Registration.TopicTable;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueMappingInfo;
-import io.namesrv.core.internal.KVChange;
+import io.namesrv.core.kv.KVChange;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.CallingThreadPool;

@@ -9,8 +9,8 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import io.namesrv.core.data.ConnectionId;
+import io.namesrv.core.route.RequestOrigin;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.core.route.internal.RequestOrigin;
 import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.RequestProcessor;
 import io.namesrv.remoting.protocol.RemotingCommand;

@@ -1,6 +1,6 @@
 package io.namesrv.server.cli.command;
 
-import io.namesrv.remoting.internal.SocketErrors;
+import io.namesrv.remoting.SocketErrors;
 import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminAuthorizer;
 import io.namesrv.server.admin.http.AdminException;

@@ -1,6 +1,6 @@
 package io.namesrv.server.observe.doctor.finding;
 
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.remoting.netty.Capacity.Bound;
 import io.namesrv.server.json.Labeled;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package io.namesrv.server.observe.doctor.source;
 
 import io.namesrv.core.data.BrokerAddrInfo;
 import io.namesrv.core.data.BrokerLiveInfo;
-import io.namesrv.core.internal.Lease;
+import io.namesrv.core.data.Lease;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,8 @@
-package io.namesrv.remoting.tls.internal;
+package io.namesrv.remoting.tls;
 
 import io.namesrv.remoting.protocol.FrameEncoder;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.remoting.tls.ReloadingSslContexts;
-import io.namesrv.remoting.tls.TlsOptions;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.handler.ssl.JdkSslContext;

@@ -1,4 +1,4 @@
-package io.namesrv.remoting.netty.internal;
+package io.namesrv.remoting.netty;
 
 /** The number of connections that a server admits, and the resource that allows no more. */
 public record Capacity(int connections, Bound bound) {

@@ -1,4 +1,4 @@
-package io.namesrv.remoting.netty.internal;
+package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.protocol.RequestHeader;

@@ -1,4 +1,4 @@
-package io.namesrv.remoting.internal;
+package io.namesrv.remoting.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -1,10 +1,10 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.PauseAwareClock.Reading;
-import io.namesrv.core.internal.Lease.Close;
-import io.namesrv.core.internal.Lease.State;
+import io.namesrv.core.data.Lease.Close;
+import io.namesrv.core.data.Lease.State;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;

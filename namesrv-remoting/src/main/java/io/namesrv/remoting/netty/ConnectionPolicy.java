@@ -1,7 +1,7 @@
-package io.namesrv.remoting.netty.internal;
+package io.namesrv.remoting.netty;
 
 import io.namesrv.remoting.CidrSet;
-import io.namesrv.remoting.netty.internal.Capacity.Bound;
+import io.namesrv.remoting.netty.Capacity.Bound;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,4 +1,4 @@
-package io.namesrv.remoting.netty.internal;
+package io.namesrv.remoting.netty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

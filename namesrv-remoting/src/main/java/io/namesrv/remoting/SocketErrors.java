@@ -1,4 +1,4 @@
-package io.namesrv.remoting.internal;
+package io.namesrv.remoting;
 
 import java.io.IOException;
 import java.net.BindException;

@@ -1,4 +1,4 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.route;
 
 import java.util.Collection;
 import java.util.Map;

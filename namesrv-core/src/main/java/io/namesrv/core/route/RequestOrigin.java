@@ -1,4 +1,4 @@
-package io.namesrv.core.route.internal;
+package io.namesrv.core.route;
 
 import io.namesrv.core.data.ConnectionId;
 

@@ -1,4 +1,4 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.kv;
 
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

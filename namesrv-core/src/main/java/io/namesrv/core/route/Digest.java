@@ -1,4 +1,4 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.route;
 
 /**
  * A 64-bit hash that is the same in every process. It detects accidental differences between the tables of servers, and

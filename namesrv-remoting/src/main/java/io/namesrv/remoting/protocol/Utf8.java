@@ -1,4 +1,4 @@
-package io.namesrv.remoting.internal;
+package io.namesrv.remoting.protocol;
 
 import io.netty.buffer.ByteBufUtil;
 import java.nio.ByteBuffer;

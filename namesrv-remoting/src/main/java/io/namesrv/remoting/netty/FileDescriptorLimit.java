@@ -1,4 +1,4 @@
-package io.namesrv.remoting.netty.internal;
+package io.namesrv.remoting.netty;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;

@@ -1,4 +1,4 @@
-package io.namesrv.core.internal;
+package io.namesrv.core.data;
 
 import io.namesrv.core.PauseAwareClock;
 import java.util.Optional;
