@@ -23,8 +23,6 @@ public record StoredLosses(
         List<Removal> removals,
         List<Lack> lacks) {
     public static final int VERSION = 1;
-    public static final StoredLosses NONE =
-            new StoredLosses(VERSION, 0, List.of(), Map.of(), List.of(), List.of(), List.of());
 
     /**
      * A lost broker. See {@link LostBrokers.LostBroker} for the components.
@@ -88,15 +86,8 @@ public record StoredLosses(
         }
     }
 
-    /** Returns whether both values differ at most in {@link #lastEvent}. */
-    public boolean hasSameContentAs(StoredLosses other) {
-        return equals(new StoredLosses(
-                other.version,
-                lastEvent,
-                other.brokers,
-                other.members,
-                other.absentMasters,
-                other.removals,
-                other.lacks));
+    /** Returns whether there is nothing to store. The members and the removals belong to lost brokers. */
+    public boolean isEmpty() {
+        return brokers.isEmpty() && absentMasters.isEmpty() && lacks.isEmpty();
     }
 }

@@ -44,9 +44,6 @@ public final class LossFile implements Runnable, AutoCloseable {
     private final RouteInfoManager routes;
     private final MonotonicClock clock;
 
-    /** The content of the file; empty if it is unknown. */
-    private Optional<StoredLosses> saved = Optional.empty();
-
     private List<Long> savedVersions = List.of();
     private long retryAtMillis;
 
@@ -62,8 +59,7 @@ public final class LossFile implements Runnable, AutoCloseable {
 
     /** Restores the history from the file and from the events of earlier runs. A damaged file is ignored. */
     public synchronized void load(List<Event> events) {
-        saved = snapshots.mayLoad() ? read() : Optional.empty();
-        history.restore(events, saved);
+        history.restore(events, snapshots.mayLoad() ? read() : Optional.empty());
     }
 
     private Optional<StoredLosses> read() {
@@ -105,12 +101,11 @@ public final class LossFile implements Runnable, AutoCloseable {
         }
         StoredLosses current = history.toStored(BYTES_MAX);
         try {
-            if (current.hasSameContentAs(StoredLosses.NONE)) {
+            if (current.isEmpty()) {
                 delete();
-            } else if (saved.filter(current::hasSameContentAs).isEmpty() || !Files.exists(path)) {
+            } else {
                 write(current);
             }
-            saved = Optional.of(current);
             savedVersions = versions;
         } catch (IOException e) {
             retryAtMillis = clock.millis() + RETRY_MILLIS;
