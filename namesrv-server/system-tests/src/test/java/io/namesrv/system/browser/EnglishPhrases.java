@@ -13,11 +13,15 @@ final class EnglishPhrases {
             return elements.flatMap(element => [ownText(element), element.title, element.ariaLabel ?? '']).join('\\n');
             """;
 
-    /** A command, or a quoted message of another program. */
-    private static final Pattern LITERAL = Pattern.compile("mq(namesrv|admin|broker)( [-\\w]+)+|“[^”]*”");
+    /** A command, the version of a build, or a quoted message of another program. */
+    private static final Pattern LITERAL =
+            Pattern.compile("mq(namesrv|admin|broker)( [-\\w]+)+|\\(commit [^)]*\\)|“[^”]*”");
 
     /** The Chinese texts keep terms such as Broker, but a word in lower case never follows another word. */
     private static final Pattern TWO_WORDS = Pattern.compile("\\b[A-Za-z]{2,}[,:;]? [a-z]{2,}\\b");
+
+    /** The error that Java clients print. A translation quotes it, so that operators recognize it. */
+    private static final String CLIENT_ERROR = "“No route info of this topic”";
 
     private EnglishPhrases() {}
 
@@ -38,6 +42,7 @@ final class EnglishPhrases {
                 .results()
                 .map(MatchResult::group)
                 .filter(TWO_WORDS.asPredicate())
+                .filter(quotation -> !quotation.equals(CLIENT_ERROR))
                 .toList();
     }
 

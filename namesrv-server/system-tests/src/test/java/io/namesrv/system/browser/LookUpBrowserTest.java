@@ -326,7 +326,7 @@ class LookUpBrowserTest {
         browser.click("[data-key=topicsWithoutRoute] a");
 
         browser.awaitHeading("t2a");
-        browser.awaitText("Clients get no route for t2a");
+        browser.awaitText("Producers cannot send to t2a");
     }
 
     @Test
