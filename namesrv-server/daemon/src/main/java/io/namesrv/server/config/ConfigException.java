@@ -1,6 +1,5 @@
 package io.namesrv.server.config;
 
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,7 @@ public sealed class ConfigException extends Exception {
     }
 
     public Phrase phrase() {
-        return phrase != null ? phrase : ForeignMessages.toPhrase(getMessage());
+        return phrase != null ? phrase : Phrase.quoted(getMessage());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.namesrv.server.config;
 
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.Phrase;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -153,7 +154,8 @@ public final class ConfigKey<T> {
         }
         if (value.isEmpty()) {
             String hint = text.indexOf('#') < 0 ? "" : "; a comment needs a line of its own";
-            throw new ConfigException(describe(text) + " (expected: " + type.expected() + hint + ")");
+            throw new ConfigException(
+                    Phrase.of("{} (expected: {})", describe(text), Phrase.quoted(type.expected() + hint)), null);
         }
         if (unsupported.containsKey(value.get())) {
             throw new ConfigException(describe(text) + " (" + unsupported.get(value.get()) + ")");

@@ -6,7 +6,6 @@ import io.namesrv.remoting.protocol.Utf8;
 import io.namesrv.server.config.ConfigException.Forbidden;
 import io.namesrv.server.file.AtomicFile.BadContentException;
 import io.namesrv.server.file.DataFileLock;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -204,8 +203,7 @@ public final class DynamicConfig implements AutoCloseable {
 
     private static ConfigException notSaved(String reason, @Nullable IOException cause) {
         return new ConfigException(
-                Phrase.of("the settings could not be saved, nothing was changed: {}", ForeignMessages.toPhrase(reason)),
-                cause);
+                Phrase.of("the settings could not be saved, nothing was changed: {}", Phrase.quoted(reason)), cause);
     }
 
     private void publish(NamesrvConfig next) {

@@ -100,6 +100,14 @@ public final class OldEventTexts {
             "new connections use the changed files",
             "views: {}",
             "accounts: {}, trusted entries: {}",
+            // causes
+            "permission denied",
+            "no such file or directory",
+            "{} already exists",
+            "broker ID belongs to a greater state version: {}",
+            "broker identity belongs to a live broker: holder={} at {}",
+            "{}: the limit of {} is reached",
+            "{} (expected: {*})",
             // quantities
             "1 more topic",
             "{} more topics",

@@ -1,6 +1,5 @@
 package io.namesrv.server.file;
 
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -92,8 +91,7 @@ public final class DataFileLock implements AutoCloseable {
                         file,
                         FileOperations.reason(e));
             }
-            failure = Optional.of(
-                    Phrase.of("cannot write next to {}: {}", file, ForeignMessages.toPhrase(FileOperations.reason(e))));
+            failure = Optional.of(Phrase.of("cannot write next to {}: {}", file, FileOperations.describe(e)));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.namesrv.server.file;
 
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -321,23 +323,29 @@ public final class FileOperations {
 
     /** Returns a description of a failure for users. The exception's own message is often only a path. */
     public static String reason(Exception e) {
+        return describe(e).text();
+    }
+
+    /** Like {@link #reason(Exception)}, for the console. */
+    public static Phrase describe(Exception e) {
         if (e instanceof AccessDeniedException) {
-            return "permission denied";
+            return Phrase.of("permission denied");
         }
         if (e instanceof NoSuchFileException) {
-            return "no such file or directory";
+            return Phrase.of("no such file or directory");
         }
         if (e instanceof FileAlreadyExistsException exists) {
-            return exists.getFile() + " already exists";
+            return Phrase.of("{} already exists", String.valueOf(exists.getFile()));
         }
         if (e instanceof FileSystemLoopException) {
-            return "too many symbolic links";
+            return Phrase.of("too many symbolic links");
         }
         if (e instanceof FileSystemException fileSystemException) {
             String reason = fileSystemException.getReason();
-            return reason == null ? e.getClass().getSimpleName() + ": " + e.getMessage() : reason;
+            return ForeignMessages.toPhrase(
+                    reason == null ? e.getClass().getSimpleName() + ": " + e.getMessage() : reason);
         }
-        return String.valueOf(e.getMessage());
+        return ForeignMessages.toPhrase(String.valueOf(e.getMessage()));
     }
 
     /** Deletes a directory with its content, if it exists. */

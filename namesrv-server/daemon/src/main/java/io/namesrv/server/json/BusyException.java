@@ -13,6 +13,6 @@ public final class BusyException extends RejectedExecutionException {
 
     /** Returns why an executor has rejected a task. */
     public static Phrase describe(RejectedExecutionException e) {
-        return e instanceof BusyException busy ? busy.reason : ForeignMessages.toPhrase(String.valueOf(e.getMessage()));
+        return e instanceof BusyException busy ? busy.reason : Phrase.quoted(String.valueOf(e.getMessage()));
     }
 }

@@ -17,6 +17,7 @@ public final class ForeignMessages {
             "{} requests are already pending",
             "connection closed",
             "system busy",
+            "slow response",
             "TLS failed: {*}",
             "tls.server.mode=disabled, but the client uses TLS",
             "tls.server.mode=enforcing, but the client does not use TLS",
@@ -30,9 +31,6 @@ public final class ForeignMessages {
             "No route to host",
             "Network is unreachable",
             "DNS lookup failed for {}",
-            "permission denied",
-            "no such file or directory",
-            "{} already exists",
             // the remarks of responses, which can come from a peer
             "{} refused: {*}",
             "NO_PERMISSION, {*}",
@@ -41,11 +39,7 @@ public final class ForeignMessages {
             "access denied: the request needs the signature of an account",
             "access denied: wrong AccessKey or Signature",
             "access denied: the account does not have the permission {}",
-            "access denied: only peers can list clients; on that server, set adminAllowCidrs to your operators and name servers, including {}",
-            "broker ID belongs to a greater state version: {}",
-            "broker identity belongs to a live broker: holder={} at {}",
-            "{}: the limit of {} is reached",
-            "{} (expected: {*})");
+            "access denied: only peers can list clients; on that server, set adminAllowCidrs to your operators and name servers, including {}");
 
     private static final PhraseRecognizer RECOGNIZER = new PhraseRecognizer(TEMPLATES);
 

@@ -1,5 +1,6 @@
 package io.namesrv.server.json;
 
+import io.namesrv.core.data.LimitExceeded;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,11 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
 
     public static Phrase literal(Object value) {
         return value instanceof Phrase phrase ? phrase : new Phrase(value.toString(), Optional.empty(), List.of());
+    }
+
+    /** Returns the phrase for an English text without a translation. The console quotes it, unless it is one word. */
+    public static Phrase quoted(String text) {
+        return text.contains(" ") ? Phrase.of("{}", text) : literal(text);
     }
 
     /** Joins the first clauses of a list that is not empty, and counts the others. */
@@ -105,6 +111,11 @@ public record Phrase(String text, Optional<String> pattern, List<Phrase> values)
     /** Returns "1 broker" or "2 brokers". */
     public static Phrase brokers(long count) {
         return count == 1 ? Phrase.of("1 broker") : Phrase.of("{} brokers", count);
+    }
+
+    /** Returns the same text as {@link LimitExceeded#toString}. */
+    public static Phrase limit(LimitExceeded limit) {
+        return Phrase.of("{}: the limit of {} is reached", limit.key(), limit.max());
     }
 
     /** Describes how long ago something happened. */

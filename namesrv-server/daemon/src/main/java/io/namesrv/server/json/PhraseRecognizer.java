@@ -74,6 +74,6 @@ public final class PhraseRecognizer {
                 return Phrase.fromParts(parts).orElseThrow();
             }
         }
-        return text.contains(" ") ? Phrase.of("{}", text) : Phrase.literal(text);
+        return Phrase.quoted(text);
     }
 }

@@ -3,7 +3,6 @@ package io.namesrv.server.wiring;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.file.Quarantine;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.logging.LogDirectory;
 import io.namesrv.server.observe.status.HealthChecks;
@@ -49,7 +48,7 @@ final class Fallbacks {
                     "transport",
                     Phrase.of(
                             "cut links are not detected and systemd is not notified, because epoll is unavailable: {}",
-                            ForeignMessages.toPhrase(
+                            Phrase.quoted(
                                     String.valueOf(Epoll.unavailabilityCause().getMessage())))));
         }
         unwritableLogs.ifPresent(directory ->

@@ -14,7 +14,6 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson.Inline;
 import io.namesrv.server.observe.doctor.Inspector;
@@ -139,9 +138,8 @@ public final class ExplainEndpoint {
                         () -> steps.add(new Step("topic", false, Phrase.of("no broker has registered this topic"))));
         int code = waiting ? 1 : response.code();
         Optional<String> remark = waiting ? Optional.of("name server not ready") : response.remark();
-        Phrase summary = code == 0
-                ? Phrase.of("route with {} bytes", response.bytes())
-                : ForeignMessages.toPhrase(remark.orElse(""));
+        Phrase summary =
+                code == 0 ? Phrase.of("route with {} bytes", response.bytes()) : Phrase.quoted(remark.orElse(""));
         steps.add(new Step("answer", code == 0, Phrase.of("code {}, {}", code, summary)));
         Optional<Body> body = request.parameter("body")
                 .map(requested -> new Body(code == 0 ? Optional.of(response.body()) : Optional.empty()));
@@ -258,12 +256,12 @@ public final class ExplainEndpoint {
 
     private void explainAddresses(List<Step> steps, List<BrokerLiveInfo> members, AddressView view) {
         for (BrokerLiveInfo member : members) {
-            Optional<String> conflict = routeQueryService.addressViews().conflict(view, member);
+            Optional<Phrase> conflict = routeQueryService.addressViews().conflict(view, member);
             steps.add(new Step(
                     "address",
                     conflict.isEmpty() && view.addressOf(member).isPresent(),
                     member.brokerName(),
-                    conflict.map(ForeignMessages::toPhrase).orElseGet(() -> view.explain(member))));
+                    conflict.orElseGet(() -> view.explain(member))));
         }
     }
 

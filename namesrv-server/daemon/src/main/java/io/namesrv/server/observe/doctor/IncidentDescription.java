@@ -1,6 +1,5 @@
 package io.namesrv.server.observe.doctor;
 
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.BrokerFailure.Condition;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
@@ -262,7 +261,9 @@ final class IncidentDescription {
         }
         List<String> peers = typical.stream()
                 .flatMap(outage -> outage.kind() == Kind.BORROWED
-                        ? Stream.concat(outage.witnesses().stream(), Stream.of(outage.detail()))
+                        ? Stream.concat(
+                                outage.witnesses().stream(),
+                                Stream.of(outage.detail().text()))
                         : outage.witnesses().stream())
                 .distinct()
                 .sorted()
@@ -272,7 +273,7 @@ final class IncidentDescription {
                 Phrase.of(
                         "The reason for {}: {}.",
                         typical.get(0).name(),
-                        ForeignMessages.toPhrase(typical.get(0).detail()));
+                        typical.get(0).detail());
             case CUT_OFF -> Phrase.of("Other name servers still hear {} ({}).", subject, Phrase.join(peers));
             case DOWN ->
                 peers.isEmpty()

@@ -4,7 +4,6 @@ import io.namesrv.core.data.MasterAddress;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
@@ -134,10 +133,7 @@ public final class OutageChecks {
         }
         return switch (outage.kind()) {
             case REJECTED ->
-                Phrase.of(
-                        "This name server rejects the registrations of {}: {}.",
-                        broker,
-                        ForeignMessages.toPhrase(outage.detail()));
+                Phrase.of("This name server rejects the registrations of {}: {}.", broker, outage.detail());
             case BORROWED ->
                 Phrase.of(
                         "{} does not register at this name server, and is borrowed from {}.", broker, outage.detail());

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.layout;
 
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.request.access.Lockout;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ public record Outage(
         Instant since,
         Evidence evidence,
         List<String> witnesses,
-        String detail,
+        Phrase detail,
         @Nullable Lockout lockout,
         boolean outOfService) {
 

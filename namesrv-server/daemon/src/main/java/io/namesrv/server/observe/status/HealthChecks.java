@@ -3,7 +3,6 @@ package io.namesrv.server.observe.status;
 import io.namesrv.remoting.RequestExecutor;
 import io.namesrv.remoting.netty.Capacity;
 import io.namesrv.remoting.netty.RemotingServer;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.liveness.ExpiredBrokerScanner;
 import io.namesrv.server.route.snapshot.LoadProgress;
@@ -193,8 +192,7 @@ public final class HealthChecks {
 
     private static HealthCheck reload(ReloadedSource source) {
         Optional<String> problem = source.problem().get();
-        Phrase detail =
-                problem.or(source.warning()).map(ForeignMessages::toPhrase).orElse(Phrase.of("in effect"));
+        Phrase detail = problem.or(source.warning()).map(Phrase::quoted).orElse(Phrase.of("in effect"));
         return new HealthCheck(source.name(), Severity.DEGRADED, problem.isEmpty(), detail);
     }
 }

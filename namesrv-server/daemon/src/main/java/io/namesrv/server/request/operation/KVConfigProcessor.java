@@ -16,7 +16,6 @@ import io.namesrv.server.config.LimitKeys;
 import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders;
@@ -142,13 +141,12 @@ public final class KVConfigProcessor {
                                 failure instanceof IOException
                                         ? Phrase.of(
                                                 "cannot write the key/value configuration, nothing was changed: {}",
-                                                ForeignMessages.toPhrase(String.valueOf(failure.getMessage())))
+                                                Phrase.quoted(String.valueOf(failure.getMessage())))
                                         : Phrase.of("cannot write the key/value configuration, nothing was changed"));
                     }
                     if (result.exceededLimit().isPresent()) {
-                        return RemotingCommand.error(
-                                ResponseCode.SYSTEM_ERROR,
-                                result.exceededLimit().get().toString());
+                        throw new RejectedChangeException(
+                                Phrase.limit(result.exceededLimit().get()));
                     }
                     log.info(
                             "key/value configuration changed operation={} from={}",

@@ -11,6 +11,8 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.remoting.protocol.RequestHeader;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import java.util.LinkedHashMap;
@@ -43,9 +45,9 @@ public final class RegistrationAnomalies {
 
     private record Takeovers(int count, long lastMillis) {}
 
-    private record Rejection(BrokerIdentity broker, String cause, long lastMillis) {}
+    private record Rejection(BrokerIdentity broker, Phrase cause, long lastMillis) {}
 
-    private record Denial(String cause, long lastMillis) {}
+    private record Denial(Phrase cause, long lastMillis) {}
 
     private final RouteInfoManager routes;
     private final MonotonicClock clock;
@@ -116,27 +118,33 @@ public final class RegistrationAnomalies {
      * broker with a short timeout is evicted before its next registration. Runs on network threads, so it must not
      * wait for the lock of the routes.
      */
-    public void recordDenial(RequestHeader request, String cause) {
+    public void recordDenial(RequestHeader request, String message) {
         if (request.code() == RequestCode.REGISTER_BROKER) {
-            recordRejection(BrokerIdentity.ofRejected(request.toCommand()), cause);
+            recordRejection(BrokerIdentity.ofRejected(request.toCommand()), ForeignMessages.toPhrase(message));
         } else if (request.code() == RequestCode.BROKER_HEARTBEAT || request.code() == RequestCode.QUERY_DATA_VERSION) {
             recordDeniedHeartbeat(
-                    BrokerIdentity.fromRawFields(request.toCommand().extFields()), cause);
+                    BrokerIdentity.fromRawFields(request.toCommand().extFields()), ForeignMessages.toPhrase(message));
         }
     }
 
-    private synchronized void recordDeniedHeartbeat(BrokerIdentity broker, String cause) {
-        putLatest(deniedHeartbeats, keyOf(broker), new Denial(UntrustedText.sanitizeForLog(cause), clock.millis()));
+    private synchronized void recordDeniedHeartbeat(BrokerIdentity broker, Phrase cause) {
+        putLatest(
+                deniedHeartbeats,
+                keyOf(broker),
+                new Denial(cause.mapLiterals(UntrustedText::sanitizeForLog), clock.millis()));
     }
 
     /** The names can come from a caller without any permission, so their length is limited. */
-    synchronized void recordRejection(BrokerIdentity broker, String cause) {
+    synchronized void recordRejection(BrokerIdentity broker, Phrase cause) {
         BrokerIdentity shown = new BrokerIdentity(
                 NameValidator.sanitizeIfInvalid(broker.clusterName()),
                 NameValidator.sanitizeIfInvalid(broker.brokerName()),
                 broker.brokerId(),
                 NameValidator.sanitizeIfInvalid(broker.brokerAddr()));
-        putLatest(rejections, keyOf(broker), new Rejection(shown, UntrustedText.sanitizeForLog(cause), clock.millis()));
+        putLatest(
+                rejections,
+                keyOf(broker),
+                new Rejection(shown, cause.mapLiterals(UntrustedText::sanitizeForLog), clock.millis()));
     }
 
     private static List<String> keyOf(BrokerIdentity broker) {
@@ -169,9 +177,9 @@ public final class RegistrationAnomalies {
     }
 
     /** Returns the brokers that were recently rejected and have not registered since, with the cause. */
-    public synchronized Map<BrokerIdentity, String> rejections() {
+    public synchronized Map<BrokerIdentity, Phrase> rejections() {
         rejections.values().removeIf(entry -> clock.millis() - entry.lastMillis() >= REGISTRATION_GAP_MILLIS);
-        Map<BrokerIdentity, String> causes = new LinkedHashMap<>();
+        Map<BrokerIdentity, Phrase> causes = new LinkedHashMap<>();
         rejections.values().forEach(entry -> causes.put(entry.broker(), entry.cause()));
         return causes;
     }
@@ -180,7 +188,7 @@ public final class RegistrationAnomalies {
      * Returns why a recent heartbeat of a broker was denied; empty if none was, or if the broker has registered since. A
      * heartbeat can lack the ID of its broker, so only the name and the address are compared.
      */
-    public synchronized Optional<String> heartbeatDenial(BrokerIdentity broker) {
+    public synchronized Optional<Phrase> heartbeatDenial(BrokerIdentity broker) {
         return Optional.ofNullable(deniedHeartbeats.get(keyOf(broker)))
                 .filter(denial -> clock.millis() - denial.lastMillis() < REGISTRATION_GAP_MILLIS)
                 .map(Denial::cause);

@@ -17,6 +17,8 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.DynamicConfig;
+import io.namesrv.server.json.ForeignMessages;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.protocol.RequestHeaders.BrokerIdentity;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Duration;
@@ -111,8 +113,8 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
         }
         if (neededBytes > inboundQuota.limit()) {
             keepAlive(request.broker(), connection);
-            String cause =
-                    "decoding needs more than " + inboundQuota.limit() + " bytes (" + inboundQuota.limitSetting() + ")";
+            Phrase cause = Phrase.of(
+                    "decoding needs more than {} bytes ({})", inboundQuota.limit(), inboundQuota.limitSetting());
             return CompletableFuture.failedFuture(responder.rejectForLimit(cause, request.broker(), connection));
         }
         return inboundQuota
@@ -130,7 +132,7 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
             registration = decoder.decode(request, reservation);
         } catch (RemotingCommandException e) {
             var reason = request.fingerprint().isIntact() ? RegistrationRejection.INVALID : RegistrationRejection.CRC;
-            responder.recordRejection(reason, e.remark(), request.broker(), connection);
+            responder.recordRejection(reason, ForeignMessages.toPhrase(e.remark()), request.broker(), connection);
             keepAlive(request.broker(), connection);
             throw e;
         }
@@ -162,7 +164,8 @@ public final class RegistrationProcessor implements AsyncRequestProcessor {
             return UndecodedRegistration.from(command);
         } catch (RemotingCommandException e) {
             BrokerIdentity broker = BrokerIdentity.fromRawFields(command.extFields());
-            responder.recordRejection(RegistrationRejection.INVALID, e.remark(), broker, connection);
+            responder.recordRejection(
+                    RegistrationRejection.INVALID, ForeignMessages.toPhrase(e.remark()), broker, connection);
             throw e;
         }
     }

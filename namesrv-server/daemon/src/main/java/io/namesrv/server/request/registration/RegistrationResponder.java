@@ -102,10 +102,7 @@ public final class RegistrationResponder {
         if (warn(message, broker, connection)) {
             eventLog.record(EventDetails.of(
                             EventType.LIMIT_HIT,
-                            Phrase.of(
-                                    "{} skipped, {}",
-                                    Phrase.topics(skipped.count()),
-                                    ForeignMessages.toPhrase(skipped.limit().toString())))
+                            Phrase.of("{} skipped, {}", Phrase.topics(skipped.count()), Phrase.limit(skipped.limit())))
                     .broker(broker.clusterName(), broker.brokerName(), broker.brokerId(), broker.brokerAddr())
                     .topic(skipped.example())
                     .by(connection.remote()));
@@ -118,29 +115,35 @@ public final class RegistrationResponder {
         if (result instanceof StaleStateVersion stale) {
             recordRejection(
                     RegistrationRejection.STATE_VERSION,
-                    "broker ID belongs to a greater state version: holder="
-                            + UntrustedText.sanitizeForLog(stale.currentAddr()) + " stateVersion="
-                            + stale.currentStateVersion()
-                            + " offered=" + stale.newStateVersion(),
+                    Phrase.of(
+                            "broker ID belongs to a greater state version: {}",
+                            "holder="
+                                    + UntrustedText.sanitizeForLog(stale.currentAddr()) + " stateVersion="
+                                    + stale.currentStateVersion()
+                                    + " offered=" + stale.newStateVersion()),
                     broker,
                     connection);
             return RemotingCommand.success(orderTopicConf());
         }
         if (result instanceof IdentityConflict conflict) {
-            String holder = conflict.owner().brokerName() + "/"
-                    + conflict.owner().brokerId() + " at " + conflict.owner().brokerAddr();
+            String member =
+                    conflict.owner().brokerName() + "/" + conflict.owner().brokerId();
+            String address = conflict.owner().brokerAddr();
             recordRejection(
                     RegistrationRejection.IDENTITY,
-                    "broker identity belongs to a live broker: holder=" + UntrustedText.sanitizeForLog(holder),
+                    Phrase.of(
+                            "broker identity belongs to a live broker: holder={} at {}",
+                            UntrustedText.sanitizeForLog(member),
+                            UntrustedText.sanitizeForLog(address)),
                     broker,
                     connection);
             throw new RemotingCommandException(
                     ResponseCode.NO_PERMISSION,
                     "register broker failed, the identity belongs to the live broker "
-                            + UntrustedText.sanitizeForRemark(holder) + " (brokerIdentity)");
+                            + UntrustedText.sanitizeForRemark(member + " at " + address) + " (brokerIdentity)");
         }
         if (result instanceof LimitReached limitReached) {
-            throw rejectForLimit(limitReached.limit().toString(), broker, connection);
+            throw rejectForLimit(Phrase.limit(limitReached.limit()), broker, connection);
         }
         // This is no problem of the broker, because its next full registration is accepted.
         rejections.accept(RegistrationRejection.SINGLE_TOPIC);
@@ -154,21 +157,21 @@ public final class RegistrationResponder {
         boolean denied = cause.code() == ResponseCode.NO_PERMISSION;
         recordRejection(
                 denied ? RegistrationRejection.DENIED : RegistrationRejection.INVALID,
-                cause.remark(),
+                ForeignMessages.toPhrase(cause.remark()),
                 broker,
                 connection);
     }
 
     /** Reports a registration that exceeds a limit, and returns the error for the broker. */
-    RemotingCommandException rejectForLimit(String cause, BrokerIdentity broker, Connection connection) {
+    RemotingCommandException rejectForLimit(Phrase cause, BrokerIdentity broker, Connection connection) {
         recordRejection(RegistrationRejection.INVALID, cause, broker, connection);
-        return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed, " + cause);
+        return new RemotingCommandException(ResponseCode.SYSTEM_ERROR, "register broker failed, " + cause.text());
     }
 
-    void recordRejection(RegistrationRejection reason, String cause, BrokerIdentity broker, Connection connection) {
+    void recordRejection(RegistrationRejection reason, Phrase cause, BrokerIdentity broker, Connection connection) {
         rejections.accept(reason);
         anomalies.recordRejection(broker, cause);
-        logRejection(ForeignMessages.toPhrase(cause), broker, connection);
+        logRejection(cause, broker, connection);
     }
 
     /** Logs a rejection and records its event. Both are rate-limited, because a broker can retry immediately. */

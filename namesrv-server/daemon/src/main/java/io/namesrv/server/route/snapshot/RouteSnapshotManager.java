@@ -10,7 +10,6 @@ import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.DataFileLock;
 import io.namesrv.server.file.FileOperations;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.process.ServerClocks;
 import java.io.IOException;
@@ -114,13 +113,12 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         try {
             loader.load().ifPresent(snapshot -> restore(snapshot, brokerExpiredTime, startNanos));
         } catch (IOException | RuntimeException e) {
-            String reason = FileOperations.reason(e);
+            Phrase reason = FileOperations.describe(e);
             log.error(
                     "cannot read route snapshot, starting with empty tables dir={} reason={}",
                     settings.directory(),
-                    reason);
-            eventLog.record(EventDetails.of(
-                    EventType.SNAPSHOT_FAILED, Phrase.of("cannot read: {}", ForeignMessages.toPhrase(reason))));
+                    reason.text());
+            eventLog.record(EventDetails.of(EventType.SNAPSHOT_FAILED, Phrase.of("cannot read: {}", reason)));
         } finally {
             loading = false;
         }

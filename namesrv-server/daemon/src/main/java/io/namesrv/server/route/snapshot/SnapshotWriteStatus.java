@@ -4,7 +4,6 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.file.FileOperations;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -96,8 +95,7 @@ public final class SnapshotWriteStatus {
         errors.incrementAndGet();
         failing = true;
         if (failingKinds.add(kind) || peer != null) {
-            EventDetails event = EventDetails.of(
-                    EventType.SNAPSHOT_FAILED, ForeignMessages.toPhrase(FileOperations.reason(failure)));
+            EventDetails event = EventDetails.of(EventType.SNAPSHOT_FAILED, FileOperations.describe(failure));
             eventLog.record(peer == null ? event : event.by(peer));
             log.warn(
                     "cannot write route snapshot, will retry dir={} reason={}{}",

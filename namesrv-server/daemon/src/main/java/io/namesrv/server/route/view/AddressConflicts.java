@@ -1,5 +1,6 @@
 package io.namesrv.server.route.view;
 
+import io.namesrv.server.json.Phrase;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ final class AddressConflicts {
 
     private final List<AddressView> views;
     private final List<Broker> brokers;
-    private final Map<Key, String> descriptions = new LinkedHashMap<>();
+    private final Map<Key, Phrase> descriptions = new LinkedHashMap<>();
 
     private AddressConflicts(List<AddressView> views, List<Broker> brokers) {
         this.views = views;
@@ -35,12 +36,12 @@ final class AddressConflicts {
                 : new AddressConflicts(currentViews, currentBrokers);
     }
 
-    Optional<String> of(AddressView view, Broker broker) {
+    Optional<Phrase> of(AddressView view, Broker broker) {
         return Optional.ofNullable(descriptions.get(new Key(view.name(), broker)));
     }
 
     Optional<String> first() {
-        return descriptions.values().stream().findFirst();
+        return descriptions.values().stream().findFirst().map(Phrase::text);
     }
 
     /**
@@ -50,6 +51,7 @@ final class AddressConflicts {
         return descriptions.keySet().stream()
                 .filter(key -> !previous.descriptions.containsKey(key))
                 .findFirst()
-                .map(descriptions::get);
+                .map(descriptions::get)
+                .map(Phrase::text);
     }
 }

@@ -3,6 +3,7 @@ package io.namesrv.server.route.view;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.remoting.protocol.UntrustedText;
+import io.namesrv.server.json.Phrase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,24 +65,27 @@ record AddressMapping(
      * Returns a description of the conflict for each broker that gets an invalid address or shares its address. An
      * invalid address is no conflict if the registered one is already invalid.
      */
-    Map<Broker, String> findConflicts(List<Broker> brokers) {
-        Map<Broker, String> conflicts = new LinkedHashMap<>();
+    Map<Broker, Phrase> findConflicts(List<Broker> brokers) {
+        Map<Broker, Phrase> conflicts = new LinkedHashMap<>();
         Map<String, Broker> owners = new HashMap<>();
         for (Broker broker : brokers) {
             Optional<Target> target = find(broker);
             if (target.isEmpty() && pattern.isPresent() && BrokerAddresses.isValid(broker.canonicalAddress())) {
                 conflicts.put(
                         broker,
-                        "line " + pattern.get().line() + ": " + broker + " gets the invalid address "
-                                + UntrustedText.sanitizeForLog(pattern.get().expand(broker)));
+                        Phrase.of(
+                                "line {}: {} gets the invalid address {}",
+                                pattern.get().line(),
+                                broker,
+                                UntrustedText.sanitizeForLog(pattern.get().expand(broker))));
             }
             Broker owner = orUnmapped(target, broker.address())
                     .map(address -> owners.putIfAbsent(HostPort.canonical(address), broker))
                     .orElse(null);
             if (owner != null && !owner.canonicalAddress().equals(broker.canonicalAddress())) {
                 Target rule = target.or(() -> find(owner)).orElseThrow();
-                String description = "line " + rule.line() + ": " + owner + " and " + broker + " get the same address "
-                        + rule.address();
+                Phrase description = Phrase.of(
+                        "line {}: {} and {} get the same address {}", rule.line(), owner, broker, rule.address());
                 conflicts.putIfAbsent(owner, description);
                 conflicts.putIfAbsent(broker, description);
             }
@@ -109,7 +113,7 @@ record AddressMapping(
     }
 
     /** Describes the rule that was probably meant for a broker that has no rule of its own. */
-    Optional<String> findMisspeltRule(Broker broker) {
+    Optional<Phrase> findMisspeltRule(Broker broker) {
         if (byName.containsKey(broker.name()) || findByAddress(broker.address()).isPresent()) {
             return Optional.empty();
         }
@@ -117,12 +121,16 @@ record AddressMapping(
             Target target = rule.getValue().get(broker.id());
             String name = rule.getKey();
             if (target != null && name.equalsIgnoreCase(broker.name())) {
-                return Optional.of("the rule for " + name + " in line " + target.line()
-                        + " matches no broker of this group, because it differs in case");
+                return Optional.of(Phrase.of(
+                        "the rule for {} in line {} matches no broker of this group, because it differs in case",
+                        name,
+                        target.line()));
             }
             if (target != null && HostPort.canonical(name).equals(broker.canonicalAddress())) {
-                return Optional.of("the rule for " + name + " in line " + target.line()
-                        + " matches no broker, because it belongs under addresses");
+                return Optional.of(Phrase.of(
+                        "the rule for {} in line {} matches no broker, because it belongs under addresses",
+                        name,
+                        target.line()));
             }
         }
         return Optional.empty();

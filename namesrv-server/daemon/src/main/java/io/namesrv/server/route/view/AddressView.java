@@ -5,7 +5,6 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ClusterInfo;
 import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.TopicRouteData;
-import io.namesrv.server.json.ForeignMessages;
 import io.namesrv.server.json.Phrase;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -154,7 +153,7 @@ public final class AddressView {
                                 ? Phrase.of("{} has no mapping and is omitted", address)
                                 : Phrase.of("{} has no mapping and keeps its address", address));
         return mapping.findMisspeltRule(broker)
-                .map(hint -> Phrase.of("{}; {}", result, ForeignMessages.toPhrase(hint)))
+                .map(hint -> Phrase.of("{}; {}", result, hint))
                 .orElse(result);
     }
 

@@ -8,6 +8,7 @@ import io.namesrv.remoting.protocol.RemotingCommandException;
 import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.client.wire.QueryFields;
+import io.namesrv.server.json.Phrase;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class AddressViews {
     }
 
     /** Describes why the address of a broker in a view is unusable, according to the last periodic check. */
-    public Optional<String> conflict(AddressView view, BrokerLiveInfo member) {
+    public Optional<Phrase> conflict(AddressView view, BrokerLiveInfo member) {
         return conflicts.of(view, Broker.of(member));
     }
 

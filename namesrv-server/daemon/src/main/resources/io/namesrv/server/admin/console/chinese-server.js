@@ -108,7 +108,24 @@ export const CHINESE_SERVER = {
   'all routes, to {} in {} ms': '全部路由已写入 {0}，耗时 {1} 毫秒',
   'views: {}': '视图数：{0}',
 
+  // causes
+  'permission denied': '没有权限',
+  'no such file or directory': '文件或目录不存在',
+  '{} already exists': '{0} 已存在',
+  'broker ID belongs to a greater state version: {}': '该 Broker ID 属于更高的状态版本：{0}',
+  'broker identity belongs to a live broker: holder={} at {}': '该身份属于另一个在线的 Broker：{0}（{1}）',
+  '{}: the limit of {} is reached': '已达到 {0} 的上限 {1}',
+  '{} (expected: {})': '{0}（应为 {1}）',
+  'too many symbolic links': '符号链接层数过多',
+  'decoding needs more than {} bytes ({})': '解码需要的内存超过 {0} 字节（{1}）',
+
   // the steps of a topic
+  'line {}: {} gets the invalid address {}': '第 {0} 行：{1} 得到无效的地址 {2}',
+  'line {}: {} and {} get the same address {}': '第 {0} 行：{1} 和 {2} 得到相同的地址 {3}',
+  'the rule for {} in line {} matches no broker of this group, because it differs in case':
+    '第 {1} 行针对 {0} 的规则与该组的 Broker 不匹配，因为大小写不同',
+  'the rule for {} in line {} matches no broker, because it belongs under addresses':
+    '第 {1} 行针对 {0} 的规则与任何 Broker 都不匹配，因为它应写在 addresses 之下',
   'no broker of this group is registered, its queues are omitted': '该组没有已注册的 Broker，其队列已省略',
   'the master is silent; responses omit its write permission, except for order topics, static topics and the last writable group':
     'Master 无响应；响应中不含它的写权限，但顺序主题、静态主题和最后一个可写的 Broker 组除外',
@@ -204,6 +221,7 @@ export const CHINESE_SERVER = {
   'timed out after {} ms': '{0} 毫秒后超时',
   'no data received for {} ms': '{0} 毫秒内未收到数据',
   '{} requests are already pending': '已有 {0} 个请求在等待',
+  'slow response': '响应缓慢',
   'system busy': '系统繁忙',
   'TLS failed: {}': 'TLS 握手失败：{0}',
   'tls.server.mode=disabled, but the client uses TLS': 'tls.server.mode=disabled，但客户端使用了 TLS',
@@ -218,9 +236,6 @@ export const CHINESE_SERVER = {
   'No route to host': '没有到达该主机的路由',
   'Network is unreachable': '网络不可达',
   'DNS lookup failed for {}': '无法解析域名 {0}',
-  'permission denied': '没有权限',
-  'no such file or directory': '文件或目录不存在',
-  '{} already exists': '{0} 已存在',
   '{} refused: {}': '{0} 拒绝了请求：{1}',
   'NO_PERMISSION, {}': '没有权限，{0}',
   'rejected with code {}: {}': '被拒绝，响应码 {0}：{1}',
@@ -230,8 +245,4 @@ export const CHINESE_SERVER = {
   'access denied: the account does not have the permission {}': '账号没有 {0} 权限',
   'access denied: only peers can list clients; on that server, set adminAllowCidrs to your operators and name servers, including {}':
     '只有其他节点可以列出客户端；请在该节点的 adminAllowCidrs 中列出运维主机和各个节点，包括 {0}',
-  'broker ID belongs to a greater state version: {}': '该 Broker ID 属于更高的状态版本：{0}',
-  'broker identity belongs to a live broker: holder={} at {}': '该身份属于另一个在线的 Broker：{0}（{1}）',
-  '{}: the limit of {} is reached': '已达到 {0} 的上限 {1}',
-  '{} (expected: {})': '{0}（应为 {1}）',
 };

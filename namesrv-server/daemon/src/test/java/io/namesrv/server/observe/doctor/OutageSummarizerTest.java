@@ -7,6 +7,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.CommonCause.Location;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Incident;
@@ -352,7 +353,7 @@ class OutageSummarizerTest {
                                     since,
                                     loss.evidence(),
                                     List.of("ns2"),
-                                    "",
+                                    Phrase.literal(""),
                                     null,
                                     outOfService.contains(name)),
                             location);

@@ -7,6 +7,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteSnapshot.Topic;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
+import io.namesrv.server.json.Phrase;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,16 @@ class ClusterLayoutTest {
                 new Topic("both", List.of(queues(4, PermOverride.NONE).get(0), onOther)),
                 new Topic("only-other", List.of(onOther)));
         Outage outage = new Outage(
-                "b2", 0, "10.0.0.2:10911", kind, Instant.EPOCH, Outage.Evidence.UNDECIDED, List.of(), "", null, false);
+                "b2",
+                0,
+                "10.0.0.2:10911",
+                kind,
+                Instant.EPOCH,
+                Outage.Evidence.UNDECIDED,
+                List.of(),
+                Phrase.literal(""),
+                null,
+                false);
         GroupStates groups =
                 new GroupStates(new TreeMap<>(Map.of("b1", GROUP, "b2", other)), Set.of(), List.of(outage), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), Map.of());
@@ -94,7 +104,7 @@ class ClusterLayoutTest {
                 Instant.EPOCH,
                 Outage.Evidence.DOWN,
                 List.of(),
-                "",
+                Phrase.literal(""),
                 null,
                 false);
         GroupStates groups = new GroupStates(new TreeMap<>(Map.of("b1", GROUP)), Set.of(), List.of(silent), Map.of());
@@ -115,7 +125,7 @@ class ClusterLayoutTest {
                 Instant.EPOCH,
                 Outage.Evidence.NO_PEERS,
                 List.of(),
-                "",
+                Phrase.literal(""),
                 null,
                 false);
 

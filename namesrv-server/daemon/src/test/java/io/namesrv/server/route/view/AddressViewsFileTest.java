@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.namesrv.server.config.TestConfig;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.support.Checkout;
 import io.netty.util.NetUtil;
 import java.io.IOException;
@@ -188,11 +189,18 @@ final class AddressViewsFileTest {
         String both = "line 4: b1 (id 0, 10.0.0.1:10911) and b1 (id 1, 10.0.0.2:10911) get the same address ";
 
         assertThat(mapping("pattern: '{broker}-{id}:1'").findConflicts(group)).isEmpty();
-        assertThat(mapping("pattern: '{broker}:1'").findConflicts(group)).containsEntry(MASTER, both + "b1:1");
+        assertThat(mapping("pattern: '{broker}:1'").findConflicts(group))
+                .extractingByKey(MASTER)
+                .extracting(Phrase::text)
+                .isEqualTo(both + "b1:1");
         assertThat(mapping("brokers: {b1: '10.0.0.2:10911'}").findConflicts(group))
-                .containsEntry(MASTER, both + "10.0.0.2:10911");
+                .extractingByKey(MASTER)
+                .extracting(Phrase::text)
+                .isEqualTo(both + "10.0.0.2:10911");
         assertThat(mapping("pattern: mq:3{port}").findConflicts(group))
-                .containsEntry(MASTER, "line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:310911");
+                .extractingByKey(MASTER)
+                .extracting(Phrase::text)
+                .isEqualTo("line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:310911");
     }
 
     @ParameterizedTest
@@ -213,7 +221,9 @@ final class AddressViewsFileTest {
 
         assertThat(mapping.addressOf(MASTER)).contains(MASTER.address());
         assertThat(mapping.findConflicts(List.of(MASTER)))
-                .containsEntry(MASTER, "line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:" + sum);
+                .extractingByKey(MASTER)
+                .extracting(Phrase::text)
+                .isEqualTo("line 4: b1 (id 0, 10.0.0.1:10911) gets the invalid address mq:" + sum);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
@@ -69,7 +70,7 @@ public final class OutageFinder {
             Instant since,
             Instant observedAt,
             long lateAfterMillis,
-            String detail,
+            Phrase detail,
             boolean outOfService,
             Optional<Evidence> doubt) {
 
@@ -189,7 +190,7 @@ public final class OutageFinder {
         for (BorrowedBroker entry : sources.routes().borrowedBrokers()) {
             // If the heartbeat is late at the peer too, the broker is reported below as late instead of borrowed.
             if (entry.broker().silentMillis(sources.clock().millis()) <= HeartbeatIntervals.LATE_AFTER_MAX_MILLIS) {
-                all.add(undated(BrokerIdentity.of(entry.broker()), Kind.BORROWED, entry.peer(), now));
+                all.add(undated(BrokerIdentity.of(entry.broker()), Kind.BORROWED, Phrase.literal(entry.peer()), now));
             }
         }
         intervals.observe(brokers);
@@ -209,7 +210,7 @@ public final class OutageFinder {
                 lost.lastSeen(),
                 lost.at(),
                 HeartbeatIntervals.LATE_AFTER_MAX_MILLIS,
-                "",
+                Phrase.literal(""),
                 lost.outOfService(),
                 doubt);
     }
@@ -225,7 +226,7 @@ public final class OutageFinder {
     }
 
     /** Describes a rejected or borrowed broker, whose outage has no known start. */
-    private static Observation undated(BrokerIdentity broker, Kind kind, String detail, Instant now) {
+    private static Observation undated(BrokerIdentity broker, Kind kind, Phrase detail, Instant now) {
         return new Observation(
                 broker, kind, now, now, HeartbeatIntervals.LATE_AFTER_MAX_MILLIS, detail, false, Optional.empty());
     }
@@ -284,7 +285,14 @@ public final class OutageFinder {
         Instant since = now.minusMillis(millis - Math.min(lastSeen, observedAt));
         Optional<Evidence> doubt = unheard && waits ? Optional.of(Evidence.AWAITED) : Optional.empty();
         return Optional.of(new Observation(
-                identity, kind, since, now.minusMillis(millis - observedAt), lateAfterMillis, "", false, doubt));
+                identity,
+                kind,
+                since,
+                now.minusMillis(millis - observedAt),
+                lateAfterMillis,
+                Phrase.literal(""),
+                false,
+                doubt));
     }
 
     /** Returns the lockouts that can belong to a broker. The operator silences those of probes. */
