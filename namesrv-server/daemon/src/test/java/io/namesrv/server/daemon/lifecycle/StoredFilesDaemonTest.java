@@ -176,6 +176,19 @@ final class StoredFilesDaemonTest {
     }
 
     @Test
+    void every_event_of_2_1_0_keeps_its_phrase() throws IOException {
+        Path log = STORED.resolveSibling("2.1.0").resolve("namesrv_events.log");
+        EventFile file = new EventFile("127.0.0.1:33315", clock, MonotonicClock.system());
+
+        List<Event> events = file.readTail(List.of(log));
+
+        assertThat(events).isNotEmpty().zipSatisfy(Files.readAllLines(log), (event, line) -> {
+            List<Object> stored = JSON.parseObject(line).getJSONArray("parts");
+            assertThat(event.details().phrase().toParts()).isEqualTo(stored);
+        });
+    }
+
+    @Test
     void every_event_is_read_with_all_its_fields() throws IOException {
         Path log = STORED.resolve("namesrv_events.log");
         List<String> lines = Files.readAllLines(log);
