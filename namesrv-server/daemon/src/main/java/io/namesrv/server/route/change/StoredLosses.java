@@ -1,5 +1,6 @@
 package io.namesrv.server.route.change;
 
+import java.util.Objects;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.server.event.Event;
 import java.time.Instant;
@@ -84,6 +85,11 @@ public record StoredLosses(
             lack.topics().validate();
             lack.pending().validate();
         }
+    }
+
+    /** Returns a hash code that ignores {@link #lastEvent}. */
+    public int contentHash() {
+        return Objects.hash(brokers, members, absentMasters, removals, lacks);
     }
 
     /** Returns whether there is nothing to store. The members and the removals belong to lost brokers. */

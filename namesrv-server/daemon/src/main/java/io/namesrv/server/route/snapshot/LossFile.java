@@ -1,5 +1,6 @@
 package io.namesrv.server.route.snapshot;
 
+import java.util.OptionalInt;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
@@ -45,6 +46,10 @@ public final class LossFile implements Runnable, AutoCloseable {
     private final MonotonicClock clock;
 
     private List<Long> savedVersions = List.of();
+
+    /** Most changes of the routes leave the losses as they are. A copy to compare with could need megabytes. */
+    private OptionalInt savedHash = OptionalInt.empty();
+
     private long retryAtMillis;
 
     public LossFile(
@@ -100,13 +105,15 @@ public final class LossFile implements Runnable, AutoCloseable {
             return;
         }
         StoredLosses current = history.toStored(BYTES_MAX);
+        OptionalInt hash = OptionalInt.of(current.contentHash());
         try {
             if (current.isEmpty()) {
                 delete();
-            } else {
+            } else if (!hash.equals(savedHash) || !Files.exists(path)) {
                 write(current);
             }
             savedVersions = versions;
+            savedHash = hash;
         } catch (IOException e) {
             retryAtMillis = clock.millis() + RETRY_MILLIS;
             warnings.warn(log, "cannot save losses file={} reason={}", path, FileOperations.reason(e));

@@ -163,6 +163,18 @@ class RememberedLossesDaemonTest {
     }
 
     @Test
+    void other_changes_of_the_routes_do_not_write_the_file_again() throws Exception {
+        loseMaster();
+        writeFiles();
+        String saved = Files.readString(file());
+
+        server.register(broker(2, "bills"));
+        writeFiles();
+
+        assertThat(file()).hasContent(saved);
+    }
+
+    @Test
     void losses_are_saved_when_the_disk_works_again() throws Exception {
         server.register(master);
         writeFiles();
