@@ -92,51 +92,6 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         }
     }
 
-    /** A removed broker. The lock of the enclosing object guards the mutable fields. */
-    private static final class Loss {
-        final LostBroker broker;
-        final Event event;
-
-        /** Whether this server has not heard the broker since its start. */
-        boolean unheard;
-
-        /** Whether an earlier run has confirmed the loss. */
-        boolean wasConfirmed;
-
-        /** Whether another member has taken the ID. */
-        boolean idTaken;
-
-        /** Whether an operator has dismissed the loss. */
-        boolean dismissed;
-
-        /** Whether the master has returned as a slave after a shutdown, which is no accident. */
-        boolean demotedOnPurpose;
-
-        /** Whether a new group has taken the address. */
-        boolean replaced;
-
-        Loss(LostBroker broker, Event event) {
-            this.broker = broker;
-            this.event = event;
-        }
-
-        int weight() {
-            return event.details().weight();
-        }
-
-        boolean isMissingMaster() {
-            return broker.id() == MasterAddress.ID && !idTaken;
-        }
-
-        boolean isIntended() {
-            return dismissed || demotedOnPurpose;
-        }
-
-        boolean isDemotion() {
-            return broker.reason() == RemovalReason.DEMOTED;
-        }
-    }
-
     private final RouteInfoManager routes;
     private final EventLog eventLog;
     private final MasterCrashes crashes;
@@ -182,7 +137,9 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         events.stream().filter(event -> event.seq() <= lastStored).forEach(event -> apply(event, true));
         losses.clear();
         stored.ifPresent(file -> {
-            file.brokers().forEach(this::restore);
+            file.brokers().stream()
+                    .flatMap(broker -> Loss.restore(broker).stream())
+                    .forEach(loss -> add(new MemberKey(loss.broker.name(), loss.broker.address()), loss));
             file.members()
                     .forEach((group, addresses) ->
                             addresses.forEach(address -> members.add(new MemberKey(group, address))));
@@ -203,51 +160,13 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         }
     }
 
-    private void restore(StoredLosses.Broker stored) {
-        stored.event().toEvent(stored.parts()).ifPresent(event -> {
-            MemberKey member = new MemberKey(
-                    stored.event().broker().orElseThrow(), stored.event().addr().orElse(""));
-            Loss loss = new Loss(
-                    new LostBroker(
-                            stored.event().cluster().orElse(""),
-                            member.group(),
-                            stored.id(),
-                            member.address(),
-                            stored.event().zone().orElse(""),
-                            RemovalReason.parse(stored.reason()),
-                            stored.at(),
-                            stored.lastSeen(),
-                            stored.outOfService()),
-                    event);
-            loss.wasConfirmed = stored.flags().wasConfirmed();
-            loss.idTaken = stored.flags().idTaken();
-            loss.dismissed = stored.flags().dismissed();
-            loss.demotedOnPurpose = stored.flags().demotedOnPurpose();
-            loss.replaced = stored.flags().replaced();
-            add(member, loss);
-        });
-    }
-
     /** Returns no losses if all are intended, because the file exists only while it has something to report. */
     synchronized List<StoredLosses.Broker> toStored() {
         if (recent().findAny().isEmpty()) {
             return List.of();
         }
         return losses.values().stream()
-                .map(loss -> new StoredLosses.Broker(
-                        loss.event.toJson(),
-                        loss.event.details().parts(),
-                        loss.broker.id(),
-                        loss.broker.reason().label(),
-                        loss.broker.at(),
-                        loss.broker.lastSeen(),
-                        loss.broker.outOfService(),
-                        new StoredLosses.Flags(
-                                loss.wasConfirmed || isConfirmed(loss),
-                                loss.idTaken,
-                                loss.dismissed,
-                                loss.demotedOnPurpose,
-                                loss.replaced)))
+                .map(loss -> loss.toStored(isConfirmed(loss)))
                 .toList();
     }
 

@@ -34,11 +34,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the queues that topics had before they were removed from broker groups. Thread-safe. */
@@ -59,96 +57,6 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
      * @param by the author of the change
      */
     public record RemovedQueues(String cluster, QueueData queues, RemovalReason reason, String by, Instant at) {}
-
-    /** The topics of the groups that one transaction has removed. Refers to the rows of the change. */
-    private static final class GroupRemoval {
-        private volatile GroupQueuesRemoval rows;
-        private final Map<String, String> clusterOfGroup;
-        private final RemovalReason reason;
-        private final String by;
-        private final Instant at;
-
-        /** The groups that have not registered since. The lock of the enclosing object guards the set. */
-        private final Set<String> absentGroups;
-
-        /** Whether {@link #retainTopics} has run. The lock of the enclosing object guards this field. */
-        private boolean reduced;
-
-        /** The topics that operators have deleted since, each with its cluster. */
-        private final Set<List<String>> deleted = ConcurrentHashMap.newKeySet();
-
-        /** False if the limit of a file has cut the rows. */
-        private volatile boolean complete = true;
-
-        private @Nullable Map<String, List<TopicQueueEntry>> index;
-
-        GroupRemoval(
-                GroupQueuesRemoval rows,
-                Map<String, String> clusterOfGroup,
-                RemovalReason reason,
-                String by,
-                Instant at) {
-            this.rows = rows;
-            this.clusterOfGroup = clusterOfGroup;
-            this.reason = reason;
-            this.by = by;
-            this.at = at;
-            this.absentGroups = new HashSet<>(clusterOfGroup.keySet());
-        }
-
-        /** The first reader builds the index, so that the thread of the change allocates nothing per topic. */
-        synchronized List<TopicQueueEntry> queuesOf(String topic) {
-            if (index == null) {
-                index = new HashMap<>();
-                for (int i = 0; i < rows.topics().size(); i++) {
-                    index.put(rows.topics().get(i), rows.queues().get(i));
-                }
-            }
-            return withoutDeleted(topic, index.getOrDefault(topic, List.of()));
-        }
-
-        List<TopicQueueEntry> withoutDeleted(String topic, List<TopicQueueEntry> queues) {
-            Predicate<TopicQueueEntry> isDeleted = entry -> deleted.contains(List.of(clusterOf(entry), topic));
-            return deleted.isEmpty() || queues.stream().noneMatch(isDeleted)
-                    ? queues
-                    : queues.stream().filter(isDeleted.negate()).toList();
-        }
-
-        String clusterOf(TopicQueueEntry entry) {
-            return clusterOfGroup.getOrDefault(entry.brokerName(), "");
-        }
-
-        long weight() {
-            long weight = 0;
-            for (String topic : rows.topics()) {
-                weight += weightOf(topic);
-            }
-            return weight;
-        }
-
-        /** Drops all other topics, and returns their weight. */
-        synchronized long retainTopics(Predicate<String> needed) {
-            GroupQueuesRemoval all = rows;
-            long previousWeight = weight();
-            List<Integer> retained = IntStream.range(0, all.topics().size())
-                    .filter(i -> needed.test(all.topics().get(i)))
-                    .boxed()
-                    .toList();
-            List<List<TopicQueueEntry>> queues =
-                    retained.stream().map(all.queues()::get).toList();
-            rows = new GroupQueuesRemoval(
-                    retained.stream().map(all.topics()::get).toList(),
-                    queues,
-                    queues.stream().mapToInt(List::size).sum());
-            index = null;
-            reduced = true;
-            return previousWeight - weight();
-        }
-
-        RemovedQueues describe(TopicQueueEntry entry) {
-            return new RemovedQueues(clusterOf(entry), entry.declared(), reason, by, at);
-        }
-    }
 
     private final RouteInfoManager routes;
     private final EventLog eventLog;
@@ -216,26 +124,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     /** Restores the removals of the selected groups. */
     synchronized void restore(List<StoredLosses.Removal> stored, Predicate<String> groups) {
-        for (StoredLosses.Removal removal : stored) {
-            if (!removal.clusterOfGroup().keySet().stream().allMatch(groups)) {
-                continue;
-            }
-            List<String> topics = new ArrayList<>();
-            List<List<TopicQueueEntry>> queues = new ArrayList<>();
-            removal.topics().forEach((topic, entries) -> {
-                topics.add(topic);
-                queues.add(entries);
-            });
-            GroupRemoval restored = new GroupRemoval(
-                    new GroupQueuesRemoval(
-                            topics, queues, queues.stream().mapToInt(List::size).sum()),
-                    removal.clusterOfGroup(),
-                    RemovalReason.parse(removal.reason()),
-                    removal.by(),
-                    removal.at());
-            restored.complete = removal.topics().complete();
-            add(restored);
-        }
+        stored.stream()
+                .filter(removal -> removal.clusterOfGroup().keySet().stream().allMatch(groups))
+                .forEach(removal -> add(GroupRemoval.restore(removal)));
     }
 
     /** Returns the latest removal of each of these groups, the oldest first. The budget goes to the latest ones first. */
@@ -243,16 +134,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         Map<String, GroupRemoval> latest = latestRemovals(groups);
         Deque<StoredLosses.Removal> stored = new ArrayDeque<>();
         for (GroupRemoval removal : latest.values().stream().distinct().toList()) {
-            Map<String, String> clusters = new TreeMap<>(removal.clusterOfGroup);
-            clusters.keySet().removeIf(group -> !removal.equals(latest.get(group)));
-            var topics = new StoredTopics.Builder(budget, clusters::containsKey, removal.complete);
-            GroupQueuesRemoval removed = removal.rows;
-            for (int i = 0; i < removed.topics().size(); i++) {
-                String topic = removed.topics().get(i);
-                topics.add(topic, removal.withoutDeleted(topic, removed.queues().get(i)));
-            }
-            stored.addFirst(
-                    new StoredLosses.Removal(clusters, removal.reason.label(), removal.by, removal.at, topics.build()));
+            stored.addFirst(removal.toStored(group -> removal.equals(latest.get(group)), budget));
         }
         return List.copyOf(stored);
     }
@@ -262,7 +144,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         Map<String, GroupRemoval> latest = new LinkedHashMap<>();
         groupRemovals
                 .descendingIterator()
-                .forEachRemaining(removal -> removal.clusterOfGroup.keySet().stream()
+                .forEachRemaining(removal -> removal.groups().stream()
                         .filter(groups::contains)
                         .forEach(group -> latest.putIfAbsent(group, removal)));
         return latest;
@@ -331,7 +213,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         for (GroupRemoval removal : groupRemovals) {
             for (TopicQueueEntry entry : removal.queuesOf(topic)) {
                 if (clusters.test(removal.clusterOf(entry))) {
-                    removal.deleted.add(List.of(removal.clusterOf(entry), topic));
+                    removal.markDeleted(topic, entry);
                     if (removal.absentGroups.contains(entry.brokerName())) {
                         byGroup.put(entry.brokerName(), removal.describe(entry));
                     }
@@ -497,7 +379,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     /** Returns whether all unavailable topics of these removed groups are known. A limit or a missing file can prevent that. */
     public boolean knowsAllTopicsOf(Set<String> groups) {
         Map<String, GroupRemoval> latest = latestRemovals(groups);
-        return latest.size() == groups.size() && latest.values().stream().allMatch(removal -> removal.complete);
+        return latest.size() == groups.size() && latest.values().stream().allMatch(GroupRemoval::isComplete);
     }
 
     /** Returns the topics in the latest removal of each group. */

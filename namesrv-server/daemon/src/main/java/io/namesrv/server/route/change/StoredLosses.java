@@ -1,11 +1,11 @@
 package io.namesrv.server.route.change;
 
-import java.util.Objects;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.server.event.Event;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The part of the {@link RemovalHistory} that is persisted: all that a current finding needs. The names of the components
@@ -41,7 +41,7 @@ public record StoredLosses(
             boolean outOfService,
             Flags flags) {}
 
-    /** What has happened since a loss began. {@code LostBrokers.Loss} explains the flags. */
+    /** What has happened since a loss began. {@link Loss} explains the flags. */
     public record Flags(
             boolean wasConfirmed, boolean idTaken, boolean dismissed, boolean demotedOnPurpose, boolean replaced) {}
 

@@ -1,6 +1,5 @@
 package io.namesrv.server.route.snapshot;
 
-import java.util.OptionalInt;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.remoting.LogRateLimiter;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

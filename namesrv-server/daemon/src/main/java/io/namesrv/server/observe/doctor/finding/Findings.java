@@ -104,7 +104,7 @@ public final class Findings {
         add(finding, Optional.empty());
     }
 
-    /** @param unconfirmedAs see {@link Finding#unconfirmed} */
+    /** Adds a finding that can be {@linkplain Finding#unconfirmed unconfirmed}. */
     public void add(Finding finding, Optional<Severity> unconfirmedAs) {
         add(finding.id(), finding.object(), unconfirmedAs, () -> finding);
     }
@@ -114,7 +114,7 @@ public final class Findings {
         addAll(objects, object -> Optional.empty(), describer);
     }
 
-    /** @param unconfirmedAs see {@link Finding#unconfirmed} */
+    /** Adds a finding for each object, which can be {@linkplain Finding#unconfirmed unconfirmed}. */
     public void addAll(
             List<String> objects,
             Function<String, Optional<Severity>> unconfirmedAs,

@@ -1,0 +1,88 @@
+package io.namesrv.server.route.change;
+
+import io.namesrv.core.data.MasterAddress;
+import io.namesrv.server.event.Event;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import java.util.Optional;
+
+/** A removed broker. The lock of {@link LostBrokers} guards the mutable fields. */
+final class Loss {
+    final LostBroker broker;
+    final Event event;
+
+    /** Whether this server has not heard the broker since its start. */
+    boolean unheard;
+
+    /** Whether an earlier run has confirmed the loss. */
+    boolean wasConfirmed;
+
+    /** Whether another member has taken the ID. */
+    boolean idTaken;
+
+    /** Whether an operator has dismissed the loss. */
+    boolean dismissed;
+
+    /** Whether the master has returned as a slave after a shutdown, which is no accident. */
+    boolean demotedOnPurpose;
+
+    /** Whether a new group has taken the address. */
+    boolean replaced;
+
+    Loss(LostBroker broker, Event event) {
+        this.broker = broker;
+        this.event = event;
+    }
+
+    /** Returns the loss of an earlier run; empty if this release does not know the kind of its event. */
+    static Optional<Loss> restore(StoredLosses.Broker stored) {
+        Event.Json json = stored.event();
+        LostBroker broker = new LostBroker(
+                json.cluster().orElse(""),
+                json.broker().orElseThrow(),
+                stored.id(),
+                json.addr().orElse(""),
+                json.zone().orElse(""),
+                RemovalReason.parse(stored.reason()),
+                stored.at(),
+                stored.lastSeen(),
+                stored.outOfService());
+        return json.toEvent(stored.parts()).map(event -> {
+            Loss loss = new Loss(broker, event);
+            loss.wasConfirmed = stored.flags().wasConfirmed();
+            loss.idTaken = stored.flags().idTaken();
+            loss.dismissed = stored.flags().dismissed();
+            loss.demotedOnPurpose = stored.flags().demotedOnPurpose();
+            loss.replaced = stored.flags().replaced();
+            return loss;
+        });
+    }
+
+    /** @param confirmed whether this run has confirmed the loss */
+    StoredLosses.Broker toStored(boolean confirmed) {
+        return new StoredLosses.Broker(
+                event.toJson(),
+                event.details().parts(),
+                broker.id(),
+                broker.reason().label(),
+                broker.at(),
+                broker.lastSeen(),
+                broker.outOfService(),
+                new StoredLosses.Flags(wasConfirmed || confirmed, idTaken, dismissed, demotedOnPurpose, replaced));
+    }
+
+    int weight() {
+        return event.details().weight();
+    }
+
+    boolean isMissingMaster() {
+        return broker.id() == MasterAddress.ID && !idTaken;
+    }
+
+    boolean isIntended() {
+        return dismissed || demotedOnPurpose;
+    }
+
+    boolean isDemotion() {
+        return broker.reason() == RemovalReason.DEMOTED;
+    }
+}
