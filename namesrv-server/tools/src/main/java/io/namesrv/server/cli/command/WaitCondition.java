@@ -14,6 +14,7 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.observe.doctor.finding.Waiting;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +29,8 @@ import java.util.stream.Collectors;
 final class WaitCondition {
     private record Member(String group, String address) {}
 
-    /** The part of the list of problems that the command needs. */
-    public record Report(Optional<Waiting> waiting) {}
+    /** The part of the list of problems that the command needs. Servers before 2.1.0 wait for no broker. */
+    public record Report(Instant at, Optional<Waiting> waiting) {}
 
     private final int masters;
     private final List<String> brokers;

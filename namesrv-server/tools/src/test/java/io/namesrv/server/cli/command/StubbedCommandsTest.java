@@ -67,6 +67,16 @@ final class StubbedCommandsTest {
         return "{\"items\":[" + String.join(",", items) + "],\"total\":3,\"next\":" + next + "}";
     }
 
+    @Test
+    void wait_works_with_a_server_whose_problems_have_no_waiting_time() {
+        String master = "{\"cluster\":\"C1\",\"name\":\"b1\",\"id\":0,\"addr\":\"10.0.0.1:10911\",\"state\":\"ALIVE\"}";
+        admin.on("/readyz", 200, "ok")
+                .on("/api/v1/brokers", 200, page("null", master))
+                .on("/api/v1/problems", 200, "{\"at\":\"2026-05-01T10:00:00.000Z\",\"counts\":{},\"items\":[]}");
+
+        assertThat(run("wait", "--timeout", "0")).isEqualTo(new Result(0, "ready\n", ""));
+    }
+
     // ---- lists
 
     private static final String CLIENT =

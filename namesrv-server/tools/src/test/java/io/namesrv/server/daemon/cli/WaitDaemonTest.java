@@ -136,12 +136,10 @@ class WaitDaemonTest {
                 })
                 .run("wait");
 
-        assertThat(result)
-                .isEqualTo(new Result(
-                        1,
-                        "",
-                        "timed out after 120 s while waiting for:\n"
-                                + "  b2/0 at 10.1.0.3:10911: removed before it registered\n"));
+        assertThat(result).isEqualTo(new Result(1, "", """
+                        timed out after 120 s while waiting for:
+                          b2/0 at 10.1.0.3:10911: removed before it registered
+                        """));
     }
 
     @Test
