@@ -14,6 +14,7 @@ import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.route.RouteInfoManager;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
 import io.namesrv.server.route.change.StoredLosses.AbsentMaster;
 import io.namesrv.server.route.change.StoredTopics.Budget;
 import java.time.Clock;
@@ -86,6 +87,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     }
 
     private final RouteInfoManager routes;
+    private final LostBrokers lostBrokers;
     private final RemovedTopics removed;
     private final Clock clock;
     private final MonotonicClock brokerClock;
@@ -99,8 +101,14 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     private List<Long> compared = List.of();
 
     LackingTopics(
-            RouteInfoManager routes, RemovedTopics removed, Clock clock, MonotonicClock brokerClock, long topicsMax) {
+            RouteInfoManager routes,
+            LostBrokers lostBrokers,
+            RemovedTopics removed,
+            Clock clock,
+            MonotonicClock brokerClock,
+            long topicsMax) {
         this.routes = routes;
+        this.lostBrokers = lostBrokers;
         this.removed = removed;
         this.clock = clock;
         this.brokerClock = brokerClock;
@@ -150,6 +158,9 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
                 || master.dataVersion().counter() > previous.dataVersion().counter()
                 || master.dataVersion().equals(previous.dataVersion())) {
             return false;
+        } else if (startsOver(master)) {
+            dismiss(master.brokerName());
+            return false;
         }
         Group group = groupOf(master.brokerName(), master.clusterName());
         group.slaveAtRisk |= !group.newStore
@@ -164,6 +175,16 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
             }
         });
         return true;
+    }
+
+    /** Developers stop their only broker, and delete its store on purpose. No slave has its messages. */
+    private boolean startsOver(BrokerLiveInfo master) {
+        List<LostBroker> lost = lostBrokers.list();
+        return routes.sizes().brokers() == 1
+                && lost.size() == 1
+                && lost.get(0).name().equals(master.brokerName())
+                && Set.of(RemovalReason.UNREGISTERED, RemovalReason.STOPPED)
+                        .contains(lost.get(0).reason());
     }
 
     private void keepIfReduced(QueueEdit edit, TopicQueueEntry before) {
@@ -423,8 +444,19 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     }
 
     synchronized void restore(StoredLosses stored) {
-        stored.absentMasters().forEach(master -> absentMasters.put(master.group(), master));
+        Instant oldest = clock.instant().minus(LostBrokers.RETENTION);
+        Set<String> forgotten = new HashSet<>(); // a running server would have forgotten these groups with their losses
+        for (AbsentMaster master : stored.absentMasters()) {
+            if (master.at().isAfter(oldest)) {
+                absentMasters.put(master.group(), master);
+            } else {
+                forgotten.add(master.group());
+            }
+        }
         for (StoredLosses.Lack lack : stored.lacks()) {
+            if (forgotten.contains(lack.group())) {
+                continue;
+            }
             Instant since = lack.since().equals(Instant.EPOCH) ? clock.instant() : lack.since();
             Group group = new Group(lack.group(), lack.cluster(), since, brokerClock.millis());
             group.newStore = lack.newStore();

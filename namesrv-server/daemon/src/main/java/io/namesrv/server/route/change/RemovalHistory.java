@@ -44,7 +44,7 @@ public final class RemovalHistory {
         this.waitingTime = new WaitingTime(brokerClock);
         this.brokers = new LostBrokers(routes, eventLog, crashes, waitingTime, clock);
         this.topics = new RemovedTopics(routes, eventLog, clock, topicsMax);
-        this.lacking = new LackingTopics(routes, topics, clock, brokerClock, topicsMax / 2);
+        this.lacking = new LackingTopics(routes, brokers, topics, clock, brokerClock, topicsMax / 2);
         this.plannedWork = new PlannedWork(routes, brokers, eventLog);
     }
 

@@ -187,6 +187,41 @@ class LostStoreDaemonTest {
         assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void only_broker_of_a_server_can_start_over_after_a_shutdown(boolean hasNeighbour) throws Exception {
+        TestBroker[] others = hasNeighbour ? new TestBroker[] {broker(2, "bills")} : new TestBroker[0];
+        server.register(others);
+        server.register(master);
+        server.unregister(master);
+        server.restart();
+
+        for (int period = 0; period < 3; period++) {
+            server.register(others);
+            registerForPeriods(1, newStore(1, 8, List.of()));
+        }
+
+        assertThat(commands()).hasSize(hasNeighbour ? TOPICS.size() : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void group_is_forgotten_after_a_day_also_while_the_server_is_down(boolean lackedTopics) throws Exception {
+        server.register(master);
+        server.disconnect(master);
+        if (lackedTopics) {
+            registerForPeriods(2, newStore(1, 8, List.of()));
+            server.disconnect(master);
+        }
+        server.stop();
+        server.advance(24 * 3600_000L);
+
+        server.start();
+        registerForPeriods(3, newStore(2, 8, List.of()));
+
+        assertThat(server.problems()).isEmpty();
+    }
+
     @Test
     void parts_of_a_master_with_an_older_data_version_are_no_lack() throws Exception {
         server.register(master);
