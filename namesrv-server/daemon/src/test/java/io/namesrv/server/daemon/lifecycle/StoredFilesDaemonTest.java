@@ -10,6 +10,7 @@ import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.DataVersion;
+import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
@@ -18,6 +19,10 @@ import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventFile;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.process.ServerClocks;
+import io.namesrv.server.route.change.LackingTopics.Lack;
+import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.kv.KVConfigFile;
 import io.namesrv.server.route.kv.KeyTimes;
 import io.namesrv.server.route.kv.KeyTimes.QualifiedKey;
@@ -130,6 +135,27 @@ final class StoredFilesDaemonTest {
                         daemon.routes().topic(topic).orElseThrow().queues().get(0))
                 .extracting(entry -> entry.declared().perm(), TopicQueueEntry::perm, TopicQueueEntry::permInDoubt)
                 .containsExactly(tuple(6, 4, false), tuple(4, 4, false), tuple(6, 6, false));
+    }
+
+    @Test
+    void losses_of_2_1_0_have_their_brokers_and_topics() throws Exception {
+        Path home = daemon.home().resolve("2.1.0");
+        copyStoredFiles(STORED.resolveSibling("2.1.0"), home);
+
+        daemon.with(Clock.fixed(Instant.parse("2026-05-01T11:00:00Z"), ZoneOffset.UTC))
+                .with("routeSnapshotDir", home.resolve("routeinfo"))
+                .restart();
+
+        RemovalHistory history = daemon.internals().removals();
+        assertThat(history.brokers().losses().beforeStart())
+                .extracting(LostBroker::name, LostBroker::address, LostBroker::reason)
+                .containsExactly(tuple("b2", "10.1.0.3:10911", RemovalReason.CONNECTION_CLOSED));
+        assertThat(history.topicsOfAbsentGroups()).contains("bills", "refunds");
+        assertThat(history.lacking().byGroup().values())
+                .containsExactly(new Lack(Instant.parse("2026-05-01T09:59:59.500Z"), true, true, true));
+        assertThat(history.lacking().queuesOf("orders"))
+                .extracting(TopicQueueEntry::declared)
+                .containsExactly(new QueueData("b1", 8, 8, 6, 0));
     }
 
     @Test
