@@ -1,6 +1,7 @@
 package io.namesrv.server.daemon.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
@@ -90,10 +91,13 @@ final class HealthRecoveryDaemonTest extends ProblemsFixture {
     void connection_check_fails_while_the_server_is_full_and_then_recovers() throws Exception {
         try (ManualJobs jobs = new ManualJobs(daemon.with("connectionsMax", 4))) {
             List<DaemonConnection> clients = new ArrayList<>();
-            await().until(() -> {
-                clients.add(daemon.connect());
-                return failedChecks().contains("connections");
+            assertThatIOException().isThrownBy(() -> {
+                for (int i = 0; i < 10; i++) {
+                    clients.add(daemon.connect());
+                    clients.get(i).request(Request.route("orders"));
+                }
             });
+            await().until(() -> failedChecks().contains("connections"));
             for (int i = 0; i < 29; i++) {
                 jobs.run("throughput sampler", Duration.ofSeconds(1));
             }

@@ -114,8 +114,10 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
         DaemonConnection connection = connections.remove(keyOf(broker));
         if (connection != null) {
             long lastEvent = daemon.internals().lastEvent();
+            int open = daemon.internals().connections();
             connection.close();
-            await().until(() -> daemon.internals().lastEvent() > lastEvent);
+            await().until(() -> daemon.internals().connections() < open
+                    && daemon.internals().lastEvent() > lastEvent);
             daemon.internals().awaitClosedConnections();
         }
     }

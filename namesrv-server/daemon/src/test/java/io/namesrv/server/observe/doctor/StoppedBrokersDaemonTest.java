@@ -10,6 +10,7 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.support.ProblemsFixture;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestDaemon;
+import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
@@ -59,7 +60,7 @@ class StoppedBrokersDaemonTest extends ProblemsFixture {
     @ParameterizedTest
     @CsvSource({"[%s]", "%s"})
     void stopped_broker_is_found_at_an_ipv6_address_with_the_name_of_its_interface(String form) throws Exception {
-        NetworkInterface loopback = NetworkInterface.getByInetAddress(InetAddress.getByName("::1"));
+        NetworkInterface loopback = NetworkInterface.getByInetAddress(NetUtil.LOCALHOST6);
         assumeTrue(loopback != null, "the machine has no IPv6");
         String host = form.formatted("0:0:0:0:0:0:0:1%" + loopback.getName());
         daemon.register(at(host + ":" + closedPort, host + ":10912"));
