@@ -194,7 +194,7 @@ public final class InspectionEndpoints {
         return restored.isEmpty() || states.waitingTime().isZero()
                 ? Optional.empty()
                 : Optional.of(Phrase.of(
-                        "This result rests on restored routes. A broker counts as a replacement only when it has registered, and this name server still waits for {}.",
+                        "This result rests on restored routes. A broker counts as a replacement only when it has registered here. Not yet registered: {}.",
                         Phrase.join(restored)));
     }
 

@@ -87,6 +87,7 @@ export const CHINESE_DIAGNOSES = {
     '检查该 Broker 的进程和机器，并重启它。不要摘流：有些主题没有其他可用的 Broker 组。',
   'Check the process and the machine of the broker, and restart it. If it stays down, the command moves producers to the other groups until you undo it, which changes the queue of a message key.':
     '检查该 Broker 的进程和机器，并重启它。如果仍无法恢复，该命令会让生产者改用其他 Broker 组，直到撤销摘流；这会改变消息 Key 对应的队列。',
+  'Wait for the broker to register, or start it.': '等待该 Broker 注册，或启动它。',
   'Start the broker.': '启动该 Broker。',
   'Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on their broker, and the queue of a message key changes. Add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '启动该 Broker。如果仍无法恢复，该命令会在其他 Broker 组上创建该主题。已存储的消息仍留在原 Broker 上，消息 Key 对应的队列会改变。message.type 等属性请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
@@ -496,8 +497,8 @@ export const CHINESE_DIAGNOSES = {
     '本节点刚刚启动，正在等待 {1} 注册，最多再等 {0} 秒。',
   'This result rests on restored routes: this name server has not heard the master of {} since its start.':
     '此结果基于恢复的路由：本节点自启动以来尚未收到 {0} 的 Master 的心跳。',
-  'This result rests on restored routes. A broker counts as a replacement only when it has registered, and this name server still waits for {}.':
-    '此结果基于恢复的路由。Broker 注册之后才会被视为替代者，本节点仍在等待 {0}。',
+  'This result rests on restored routes. A broker counts as a replacement only when it has registered here. Not yet registered: {}.':
+    '此结果基于恢复的路由。Broker 在本节点注册之后才会被视为替代者。尚未注册：{0}。',
   'Clients get a route for {}, but it is not yet confirmed that its brokers run.':
     '客户端能获得 {0} 的路由，但尚未确认其 Broker 正在运行。',
   'Clients get no route for {}. {}': '客户端无法获得 {0} 的路由。{1}',

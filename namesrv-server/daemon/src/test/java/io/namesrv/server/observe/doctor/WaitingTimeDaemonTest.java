@@ -209,7 +209,7 @@ class WaitingTimeDaemonTest {
                 .containsExactly("Producers can send to orders, and consumers can read it.", RESTORED);
         assertThat(textOf(server.http.json("/api/v1/impact?broker=b2"), "caveat"))
                 .startsWith("This result rests on restored routes.")
-                .endsWith("still waits for b1/0.");
+                .endsWith("Not yet registered: b1/0.");
 
         server.daemon.request(master.heartbeat());
         assertThat(server.awaited()).isEmpty();

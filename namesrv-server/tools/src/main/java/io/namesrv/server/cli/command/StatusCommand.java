@@ -46,8 +46,13 @@ public final class StatusCommand extends AdminCommand {
                 printer.printOverview(outage.get(), problems.orElseThrow());
                 printCounts(status, fetchAbout(client), health, problems.orElseThrow(), outage.get());
             } else {
-                problems.ifPresent(printer::printUrgent);
+                boolean shortens = terminal().isBrief()
+                        && problems.flatMap(ProblemList::waiting).isPresent();
+                problems.ifPresent(shortens ? printer::printWhileWaiting : printer::printUrgent);
                 createTable(status, fetchAbout(client), health, problems).printTo(terminal());
+                if (shortens && !problems.orElseThrow().items().isEmpty()) {
+                    terminal().printOmitted("details");
+                }
             }
             problems.ifPresent(printer::printWaiting);
             for (HealthEndpoints.Outcome check : health.checks()) {

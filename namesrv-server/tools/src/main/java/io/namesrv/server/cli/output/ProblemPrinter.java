@@ -130,6 +130,16 @@ public final class ProblemPrinter {
         print(list, problem -> !urgent || !problem.severity().equals(Severity.RISK.label()));
     }
 
+    /** Prints the errors, and one line for each other check. Most findings end by themselves in the waiting time. */
+    public void printWhileWaiting(ProblemList list) {
+        Predicate<Problem> isError = problem -> problem.severity().equals(Severity.ERROR.label());
+        print(list, isError);
+        byCheck(list, isError.negate())
+                .values()
+                .forEach(problems -> printCheckLine(
+                        problems.get(0), problems.stream().map(Problem::object).toList(), ""));
+    }
+
     /** Prints the brokers for which a server that has just started still waits, if there are any. */
     public void printWaiting(ProblemList list) {
         list.waiting()

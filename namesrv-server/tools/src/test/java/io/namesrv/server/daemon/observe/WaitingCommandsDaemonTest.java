@@ -2,6 +2,7 @@ package io.namesrv.server.daemon.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.ProblemsFixture;
@@ -39,9 +40,29 @@ final class WaitingCommandsDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void status_fits_a_small_terminal_and_prints_no_repair_for_brokers_that_are_still_starting() throws Exception {
+        for (int number = 3; number < 8; number++) {
+            daemon.register(broker(number, "bills-" + number)
+                    .addr("127.0.0.1:" + FreePorts.forServer())
+                    .with("haServerAddr", "127.0.0.1:10912"));
+        }
+        daemon.restart();
+        daemon.register(broker(1, "orders"), broker(2, "orders"));
+
+        String status =
+                new CliInvocation(daemon.home()).terminal(80).run("status").out();
+
+        assertThat(status).contains("broker_lost: b3/0", "WAITING", "--full");
+        assertThat(status.lines()).hasSizeLessThanOrEqualTo(24);
+        assertThat(new CliInvocation(daemon.home()).run("doctor").out())
+                .contains("INFO topic_unavailable")
+                .doesNotContain("-t bills");
+    }
+
+    @Test
     void explain_and_impact_state_that_they_rest_on_restored_routes() {
         assertThat(outputOf("explain", "orders")).contains("This result rests on restored routes");
         assertThat(new CliInvocation(daemon.home()).run("impact", "b2").out())
-                .contains("This result rests on restored routes", "waits for b1/0");
+                .contains("This result rests on restored routes", "Not yet registered: b1/0");
     }
 }

@@ -31,6 +31,7 @@ public enum Advice implements Labeled {
                     + Advice.NEW_QUEUES_WARNING),
     RESTORE_ELECTION(
             "Check the other members of the group, and its controller if it has one. DLedger needs a majority of its nodes."),
+    AWAIT_BROKERS("Wait for the broker to register, or start it."),
     START("Start the broker."),
     START_OR_CREATE(
             "Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on "

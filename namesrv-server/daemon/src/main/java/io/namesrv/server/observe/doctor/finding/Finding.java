@@ -87,6 +87,7 @@ public record Finding(
         return new Finding(id, object, cause, phrase, start, affected, affectedOmitted, subjects, repair, unconfirmed);
     }
 
+    /** A broker that has merely not registered yet needs no repair, and a command could move its topics. */
     Finding unconfirmedAs(Optional<Severity> severity) {
         return new Finding(
                 id,
@@ -97,7 +98,9 @@ public record Finding(
                 affected,
                 affectedOmitted,
                 subjects,
-                repair,
+                severity.equals(Optional.of(Severity.INFO))
+                        ? Repair.NONE.advising(Advice.AWAIT_BROKERS.label(), Advice.AWAIT_BROKERS.text())
+                        : repair,
                 severity.map(Severity::label));
     }
 
