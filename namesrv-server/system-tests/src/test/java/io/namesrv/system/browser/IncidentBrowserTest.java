@@ -125,6 +125,57 @@ class IncidentBrowserTest {
         assertAllPages(FAILING.size(), TOPICS.size());
     }
 
+    @Test
+    void restored_broker_is_provisional_without_a_heartbeat() throws Exception {
+        daemon.register(master());
+        daemon.restartWithEvents();
+        browser.open("");
+        browser.awaitText("0 of 1, 1 provisional");
+
+        browser.go("#/brokers");
+
+        assertThat(browser.text("[data-label='Last seen']")).isEqualTo("unknown");
+        browser.languages("zh-CN");
+        browser.open("#/topic/t1");
+        browser.awaitText("的状态为待确认");
+    }
+
+    @Test
+    void removed_topics_neither_hide_the_loss_of_their_broker_nor_seem_complete() throws Exception {
+        daemon.register(master());
+        loseBrokers();
+        browser.open("");
+        Browser.eventually(() -> assertThat(browser.text(".events summary")).matches("and at least \\d+ more"));
+
+        browser.go("#/broker/b2");
+
+        browser.awaitText("broker connection closed", "and at least 7 more");
+    }
+
+    @Test
+    void search_and_impact_do_not_deny_the_unavailable_topics() throws Exception {
+        daemon.register(master(), broker(4, List.of("t1", "t2")));
+        loseBrokers();
+        browser.open("#/impact/b4");
+        browser.awaitText("No further topic would become unavailable.");
+
+        browser.go("#/topics?q=only");
+
+        browser.awaitText("No matching topic has a route.", "Topics without a route 30");
+    }
+
+    @Test
+    void checks_with_findings_are_listed_first() throws Exception {
+        daemon.register(master());
+        loseBrokers();
+
+        browser.open("#/checks");
+
+        Browser.eventually(
+                () -> assertThat(browser.text("tbody td:first-child code").lines())
+                        .startsWith("topic_unavailable", "broker_lost"));
+    }
+
     private void assertAllPages(int lostBrokers, int unavailableTopics) throws IOException {
         daemon.connect().requestAll(TOPICS.stream().map(Request::route).toList());
         browser.open("");

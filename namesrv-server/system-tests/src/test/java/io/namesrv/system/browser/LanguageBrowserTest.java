@@ -118,7 +118,7 @@ class LanguageBrowserTest {
         browser.awaitText(
                 "productEnvName 现为空，原为 center",
                 "productEnvName 现为 a，原为空",
-                "UPDATE_NAMESRV_CONFIG：listenPort：不能在运行时修改",
+                "UPDATE_NAMESRV_CONFIG：listenPort 不能在运行时修改",
                 "evictionMisses: 0（应为 1..",
                 "缺少值");
         assertThat(EnglishPhrases.in(browser)).isEmpty();

@@ -338,7 +338,7 @@ class LookUpBrowserTest {
 
         daemon.request(numbered(2).unregister());
 
-        browser.awaitHeading("Already stopped");
+        browser.awaitHeading("Not registered");
         browser.click("main a.name[href='#/broker/b2']");
         browser.awaitHeading("b2");
     }

@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 public final class BrokerEndpoints {
     private static final int EVENTS_MAX = 20;
 
+    /** The removal of a group has enough events about topics to displace the event of its cause. */
+    private static final int TOPIC_EVENTS_MAX = 10;
+
     private static final Map<String, Comparator<BrokerLiveInfo>> ORDERS = Map.of(
             "name", Comparator.comparing(BrokerLiveInfo::brokerName).thenComparing(BrokerLiveInfo::brokerId),
             "addr", Comparator.comparing(BrokerLiveInfo::brokerAddr),
@@ -218,11 +221,20 @@ public final class BrokerEndpoints {
 
     /** Returns the latest events of a broker group, newest last. */
     private List<Event.Json> lastEvents(String group) {
-        List<Event.Json> groupEvents = eventLog.after(0, Integer.MAX_VALUE).stream()
+        List<Event> newestFirst = eventLog.after(0, Integer.MAX_VALUE).stream()
                 .filter(event -> group.equals(event.details().broker()))
+                .sorted(Comparator.comparingLong(Event::seq).reversed())
+                .toList();
+        Stream<Event> ofTopics =
+                newestFirst.stream().filter(event -> event.details().topic() != null);
+        Stream<Event> others =
+                newestFirst.stream().filter(event -> event.details().topic() == null);
+        return Stream.concat(ofTopics.limit(TOPIC_EVENTS_MAX), others.limit(EVENTS_MAX))
+                .sorted(Comparator.comparingLong(Event::seq).reversed())
+                .limit(EVENTS_MAX)
+                .sorted(Comparator.comparingLong(Event::seq))
                 .map(Event::toTranslatableJson)
                 .toList();
-        return groupEvents.subList(Math.max(0, groupEvents.size() - EVENTS_MAX), groupEvents.size());
     }
 
     private List<Broker> members(RouteTableCopy copy, String group, GroupStates states) {

@@ -231,15 +231,24 @@ public final class ExplainEndpoint {
         String group = member.brokerName();
         long id = member.brokerId();
         String address = member.brokerAddr();
+        Phrase state = describeState(member.state());
         if (member.state() == BrokerState.NOT_AVAILABLE) {
-            return new Step(
-                    "member", false, group, Phrase.of("id {} at {} is {}, omitted", id, address, member.state()));
+            return new Step("member", false, group, Phrase.of("id {} at {} is {}, omitted", id, address, state));
         }
         return states.outageOf(group, member.brokerAddr())
                         .filter(Outage::isUnresponsive)
                         .isPresent()
                 ? new Step("member", false, group, Phrase.of("id {} at {} does not respond", id, address))
-                : new Step("member", true, group, Phrase.of("id {} at {} is {}", id, address, member.state()));
+                : new Step("member", true, group, Phrase.of("id {} at {} is {}", id, address, state));
+    }
+
+    private static Phrase describeState(BrokerState state) {
+        return switch (state) {
+            case ALIVE -> Phrase.of("ALIVE");
+            case SUSPECT -> Phrase.of("SUSPECT");
+            case NOT_AVAILABLE -> Phrase.of("NOT_AVAILABLE");
+            case PROVISIONAL -> Phrase.of("PROVISIONAL");
+        };
     }
 
     private static Phrase describeView(AddressView selected, AddressViews views) {

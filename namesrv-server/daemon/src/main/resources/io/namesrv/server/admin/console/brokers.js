@@ -36,7 +36,11 @@ const stateCell = ({tone, text, removal}) => [
   removal && removal.reason !== 'unregistered' && [' ', h.small(phrase(removal.phrase))],
 ];
 
-const removedTime = removal => time(removal.lastSeen ?? removal.at);
+/** The age of a provisional broker can begin when this server has restored or borrowed it. */
+function lastSeen({removal, state, ageMs}) {
+  if (removal) return time(removal.lastSeen ?? removal.at);
+  return state === 'PROVISIONAL' ? t`unknown` : t`${duration(ageMs)} ago`;
+}
 
 const topicCount = ({name, topics}) => h.a({href: url('topics', {broker: name})}, number(topics));
 
@@ -47,7 +51,7 @@ const COLUMNS = [
   [t`Release`, broker => broker.release],
   [t`State`, stateCell],
   [t`Group`, broker => groupBadge(broker) || t`In service`],
-  [t`Last seen`, broker => (broker.removal ? removedTime(broker.removal) : t`${duration(broker.ageMs)} ago`), 'n'],
+  [t`Last seen`, lastSeen, 'n'],
   [t`Topics`, broker => !broker.removal && topicCount(broker), 'n'],
   [t`Clients can send`, broker => (broker.id === 0 && broker.writable ? t`yes` : t`no`)],
 ];

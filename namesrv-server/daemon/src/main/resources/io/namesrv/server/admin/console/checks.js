@@ -31,7 +31,7 @@ const checkLink = name => h.a({href: url('check', name)}, checkTitle(name));
 /** All standing checks: their problems, and the result of each. */
 export function checks(page) {
   page.show({report: () => 'checks'}, ({report}) => {
-    const sorted = report.checks.toSorted(bySeverity);
+    const sorted = report.checks.toSorted((a, b) => (b.total > 0) - (a.total > 0) || bySeverity(a, b));
     return [
       summaryText(sorted, sorted.filter(check => check.skipped).length),
       waitingCard(),

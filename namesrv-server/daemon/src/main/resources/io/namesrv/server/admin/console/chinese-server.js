@@ -21,7 +21,7 @@ export const CHINESE_SERVER = {
   'the body is not UTF-8': '请求体不是 UTF-8 编码',
   '{}: no such setting': '{0}：没有这个配置项',
   '{}: cannot change at run time; set it in the configuration and restart the name server':
-    '{0}：不能在运行时修改；请修改配置文件并重启节点',
+    '{0} 不能在运行时修改；请修改配置文件并重启节点',
   '{}: the value must not contain line breaks or control characters': '{0}：值不能包含换行符或控制字符',
   '{}: the change would be lost at the next start, because {} has priority; change or remove it, and restart the name server':
     '{0}：该变更会在下次启动时丢失，因为 {1} 优先；请修改或删除它，并重启节点',
@@ -148,6 +148,10 @@ export const CHINESE_SERVER = {
   'id {} at {} is {}, omitted': 'ID {0}（{1}）的状态为 {2}，已省略',
   'id {} at {} does not respond': 'ID {0}（{1}）无响应',
   'id {} at {} is {}': 'ID {0}（{1}）的状态为 {2}',
+  'ALIVE': '在线',
+  'SUSPECT': '疑似故障',
+  'NOT_AVAILABLE': '不可用',
+  'PROVISIONAL': '待确认',
   'no address view applies': '没有适用的地址视图',
   'address view {} applies': '使用地址视图 {0}',
   'clients of port {} get view {}': '端口 {0} 的客户端使用视图 {1}',
@@ -210,13 +214,13 @@ export const CHINESE_SERVER = {
   'cannot name {} of the queried topics': '无法列出 {0} 个被查询主题的名称',
   'has not recorded all queries': '未记录全部查询',
   '{} of {} queries failed, first: {}': '{1} 次查询中有 {0} 次失败，第一次：{2}',
-  'no response: {}': '无响应：{0}',
+  'no response: {}': '无响应（{0}）',
   '{}; if it requires TLS, start this server with -Dtls.enable=true':
     '{0}；如果对方要求 TLS，请用 -Dtls.enable=true 启动本节点',
   'no response in time': '未及时响应',
 
   // the messages in the Java class ForeignMessages
-  'no response from {}: {}': '{0} 无响应：{1}',
+  'no response from {}: {}': '{0} 无响应（{1}）',
   '{}; the server may require TLS (--tls)': '{0}；该节点可能要求使用 TLS',
   'timed out after {} ms': '{0} 毫秒后超时',
   'no data received for {} ms': '{0} 毫秒内未收到数据',

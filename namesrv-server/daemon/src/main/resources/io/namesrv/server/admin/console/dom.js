@@ -166,14 +166,13 @@ export const nameList = (names, link) =>
 
 const FIRST_NAMES_MAX = 3;
 
-/** The first names in a line, and the others on request. */
-export function firstNames(names, link) {
+/** The first names in a line, and the others on request. `isSample` means that further names can exist. */
+export function firstNames(names, link, isSample) {
   const links = names.map(name => link(name));
   const others = links.slice(FIRST_NAMES_MAX);
-  return [
-    list(links.slice(0, FIRST_NAMES_MAX)),
-    others.length > 0 && h.details(h.summary(t`and ${number(others.length)} more`), list(others)),
-  ];
+  const size = number(others.length);
+  const summary = isSample ? t`and at least ${size} more` : t`and ${size} more`;
+  return [list(links.slice(0, FIRST_NAMES_MAX)), others.length > 0 && h.details(h.summary(summary), list(others))];
 }
 
 /** Separates items by the commas of the language. */

@@ -140,14 +140,16 @@ const eventName = ({kind, reason}) =>
     ? t`topic removed with its broker`
     : (translate(label(kind)) ?? label(kind));
 
-const links = (names, link) =>
+const links = (names, link, isSample) =>
   firstNames(
     [...names].filter(name => name !== null),
     link,
+    isSample,
   );
 
+/** The events of a large change name only some of its topics. */
 const affected = ({topics, brokers, id}) => [
-  links(topics, topicLink),
+  links(topics, topicLink, true),
   !topics.has(null) && !brokers.has(null) && t` on `,
   links(brokers, brokerLink),
   brokers.size === 1 && id !== null && `/${id}`,

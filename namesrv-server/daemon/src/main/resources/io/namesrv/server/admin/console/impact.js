@@ -2,7 +2,7 @@ import {get} from './api.js';
 import {badge, brokerLink, duration, h, list, nameList, number, phrase, topicLink, url, withSize} from './dom.js';
 import {t} from './language.js';
 import {PAGE_SIZE} from './page.js';
-import {groupOf} from './problems.js';
+import {groupOf, problems} from './problems.js';
 
 const LOSSES = {
   unwritable: t`Topics without a writable queue`,
@@ -30,7 +30,11 @@ const listsOf = result => [
 function verdictBadge({loss, zoneMode}) {
   if (loss) return badge('error', t`Clients would be affected.`);
   if (zoneMode.length > 0) return badge('warn', t`Clients in zone mode would be affected.`);
-  return badge('ok', t`Every topic would stay available.`);
+  const hasUnavailable = problems()?.some(({name}) => name === 'topic_unavailable');
+  return badge(
+    'ok',
+    hasUnavailable ? t`No further topic would become unavailable.` : t`Every topic would stay available.`,
+  );
 }
 
 function verdict(result) {
@@ -50,7 +54,7 @@ async function stoppedAmong(names, error, signal) {
 }
 
 const stoppedNotice = names => [
-  t`Already stopped`,
+  t`Not registered`,
   h.p(t`No longer registered: ${list(names.map(name => brokerLink(groupOf(name), name)))}`),
   h.p(h.a({href: url('checks')}, t`See what clients lack now`)),
 ];

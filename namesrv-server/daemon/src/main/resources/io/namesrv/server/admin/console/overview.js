@@ -53,8 +53,10 @@ function responseTime({latencyMs: {p50, p99}, rates}) {
 
 function summary(status, {items: brokers, gone}) {
   const alive = brokers.filter(broker => rank([broker]) === 3).length;
+  const provisional = brokers.filter(broker => rank([broker]) === 2).length;
+  const total = t` of ${number(brokers.length + gone.length)}`;
   return stats([
-    [t`Brokers alive`, h.b(number(alive)), t` of ${number(brokers.length + gone.length)}`],
+    [t`Brokers alive`, h.b(number(alive)), total, provisional > 0 && t`, ${number(provisional)} provisional`],
     [t`Topics`, h.a({href: url('topics', {kind: 'all'})}, h.b(number(status.topics)))],
     [t`Connections`, h.a({href: url('connections')}, h.b(number(status.connections)))],
     [t`Requests per second`, h.b(number(status.rates.requests['10s'])), sparkline(status.history)],

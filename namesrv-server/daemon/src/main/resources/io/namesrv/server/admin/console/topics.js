@@ -50,6 +50,12 @@ function filters(page, {kinds}) {
   );
 }
 
+function emptyText(page, matches) {
+  const hasOnlySearch = [...page.query.keys()].every(name => name === 'q' || name === 'sort');
+  if (hasOnlySearch && matches?.topicsWithoutRoute.total > 0) return t`No matching topic has a route.`;
+  return page.query.toString() ? t`No matching topics.` : t`No normal topics.`;
+}
+
 export function topics(page) {
   const path = () => {
     const kind = kindOf(page);
@@ -61,7 +67,7 @@ export function topics(page) {
     filters(page, list),
     list.servers && unusedBasis(page, list),
     page.withPager(list.total > 0 && topicTable(list.items), list.total),
-    list.total === 0 && h.p(page.query.toString() ? t`No matching topics.` : t`No normal topics.`),
+    list.total === 0 && h.p(emptyText(page, matches)),
     otherMatches(page, matches),
     brokerDataHint(),
   ]);
