@@ -108,7 +108,7 @@ class CommandLineArgumentsTest {
                         "mqshutdown namesrv\n\nIn an incident:\n  status         show the current problems",
                         "\n  explain  ",
                         "\n\nLook up data:\n  clusters  ",
-                        "\n\nMaintain brokers and name servers:\n  impact  ",
+                        "\n\nMaintain brokers and name servers:\n  wait  ",
                         "\n\nOptions of the name server:\n  -c, ");
     }
 

@@ -10,6 +10,7 @@ import static io.namesrv.server.support.TestBroker.numbered;
 import static io.namesrv.server.support.TestBroker.slave;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
@@ -275,8 +276,9 @@ final class AddressViewsDaemonTest {
         daemon.register(numbered(2));
 
         awaitProblem(http, "line 2: " + conflict);
-        assertThat(http.json("/api/v1/explain?topic=t1&view=far").getJSONArray("steps"))
-                .contains(JSONObject.of("step", "address", "ok", false, "broker", "b1", "text", "line 2: " + conflict));
+        assertThat(http.json("/api/v1/explain?topic=t1&view=far").getList("steps", JSONObject.class))
+                .extracting("step", "ok", "broker", "text")
+                .contains(tuple("address", false, "b1", "line 2: " + conflict));
         assertThat(addresses(query(CLUSTERS)))
                 .containsExactly(TestBroker.ADDR, TestBroker.SLAVE_ADDR, "10.1.0.3:10911");
 

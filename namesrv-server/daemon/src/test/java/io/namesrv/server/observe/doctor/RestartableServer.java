@@ -101,6 +101,7 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
                 connections.put(keyOf(broker), daemon.connect());
             }
             TestDaemon.register(connections.get(keyOf(broker)), broker);
+            daemon.internals().removals().update(); // the timer would do this only before some of the next steps
         }
     }
 

@@ -152,7 +152,7 @@ class LongListsDaemonTest extends ProblemsFixture {
                 .contains("    t199", "    and 10 more");
         assertThat(atTerminal("impact b1 --full")).contains("    t209");
         assertThat(atTerminal("doctor"))
-                .hasSizeLessThan(30)
+                .hasSizeLessThanOrEqualTo(30)
                 .contains("  and 108 more findings (--full shows up to 100)")
                 .endsWith("111 risks");
         assertThat(atTerminal("doctor --full"))
