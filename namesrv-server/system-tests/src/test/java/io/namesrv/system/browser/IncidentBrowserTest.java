@@ -46,7 +46,7 @@ class IncidentBrowserTest {
             "#/checks",
             "#/check/broker_lost",
             "#/check/topic_unavailable",
-            "#/finding/topic_unavailable/b2",
+            "#/finding/topic_unavailable/b2%23writes%23reads",
             "#/compare",
             "#/config?all=yes",
             "#/health",
