@@ -159,8 +159,8 @@ final class ConnectionUsage {
             return;
         }
         Misses miss = new Misses(topic, nowMillis, nowMillis, 1);
-        int oldest = -1;
-        long oldestMillis = Long.MAX_VALUE;
+        int outdated = -1;
+        int unproven = -1;
         for (int i = 0; i < misses.size(); i++) {
             Misses previous = misses.get(i);
             if (previous.topic().hashCode() == topic.hashCode()
@@ -168,15 +168,15 @@ final class ConnectionUsage {
                 misses.set(i, previous.isCurrent(nowMillis) ? previous.plus(miss) : miss);
                 return;
             }
-            if (previous.last() < oldestMillis && !previous.isPersistent(nowMillis)) {
-                oldest = i;
-                oldestMillis = previous.last();
-            }
+            outdated = previous.isCurrent(nowMillis) ? outdated : i;
+            unproven = previous.isPersistent(nowMillis) ? unproven : i;
         }
+        // If the oldest name were replaced, a client that polls more names than fit would never repeat a recorded one.
+        int replaced = outdated >= 0 ? outdated : unproven;
         if (misses.size() < MISSING_MAX && resize(miss.bytes())) {
             misses.add(miss);
-        } else if (oldest >= 0 && resize(miss.bytes() - misses.get(oldest).bytes())) {
-            drop(misses.set(oldest, miss), now, nowMillis);
+        } else if (replaced >= 0 && resize(miss.bytes() - misses.get(replaced).bytes())) {
+            drop(misses.set(replaced, miss), now, nowMillis);
         } else {
             drop(miss, now, nowMillis);
         }

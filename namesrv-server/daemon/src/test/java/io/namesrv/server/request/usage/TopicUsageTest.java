@@ -147,6 +147,17 @@ class TopicUsageTest {
     }
 
     @Test
+    void client_that_polls_more_missing_topics_than_are_recorded_has_missing_topics() throws IOException {
+        DaemonConnection gateway = connect();
+        query(gateway, names("orders", 150));
+        advance(30);
+        query(gateway, names("orders", 150));
+
+        assertThat(usage().missingTopics(any -> true)).hasSize(ConnectionUsage.MISSING_MAX - 1);
+        assertThat(usage().hasDroppedMisses()).isTrue();
+    }
+
+    @Test
     void random_names_do_not_displace_a_missing_topic() throws IOException {
         DaemonConnection proxy = connect();
         query(proxy, "ordres");
@@ -158,7 +169,7 @@ class TopicUsageTest {
         assertThat(usage().missingTopics(any -> true).toList())
                 .extracting(MissingTopic::topic)
                 .containsExactly("ordres");
-        assertThat(usage().clients("random00").complete()).isFalse();
+        assertThat(usage().clients("random050").complete()).isFalse();
         assertThat(usage().clients("idle").complete()).isTrue();
         assertThat(usage().askedTopics().isComplete()).isTrue();
     }
