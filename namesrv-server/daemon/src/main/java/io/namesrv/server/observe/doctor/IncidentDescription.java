@@ -87,7 +87,11 @@ final class IncidentDescription {
         return toSummary(
                 diagnosis,
                 master.condition(),
-                Phrase.ofAdvice(OutageChecks.repairOf(master.outage()).text()));
+                topics.storeWarnings()
+                        .getOrDefault(
+                                master.group(),
+                                Phrase.ofAdvice(
+                                        OutageChecks.repairOf(master.outage()).text())));
     }
 
     private OutageSummary describeSeveralGroups(long number, boolean isolated) {

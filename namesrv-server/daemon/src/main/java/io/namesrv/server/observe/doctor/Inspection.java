@@ -1,8 +1,10 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.server.config.NamesrvConfig;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
+import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
@@ -65,6 +67,24 @@ record Inspection(
             case AWAITED -> Optional.of(Severity.INFO);
             default -> Optional.empty();
         };
+    }
+
+    /** Returns a warning against simply starting the brokers of a group, while the recipe for its lost store stops them. */
+    Optional<Phrase> storeWarningOf(String group) {
+        boolean hasStoppedSlave = sources.removals().lacking().hasLostStore(group)
+                && states().outages().stream()
+                        .anyMatch(outage -> outage.group().equals(group) && outage.id() != MasterAddress.ID);
+        return hasStoppedSlave
+                ? Optional.of(Phrase.of(
+                        "The master of {} has lost its store. Start the brokers of this group only as described in docs/operate.md#replace-the-store-of-a-master.",
+                        group))
+                : Optional.empty();
+    }
+
+    Finding withStoreWarning(Finding finding, String group) {
+        return storeWarningOf(group)
+                .map(warning -> finding.repairedBy(finding.repair().startingWith(warning)))
+                .orElse(finding);
     }
 
     /** Marks a check as skipped if no broker is registered, as in the first seconds after a start. */

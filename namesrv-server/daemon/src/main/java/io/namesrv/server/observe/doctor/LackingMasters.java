@@ -290,13 +290,13 @@ final class LackingMasters {
             return Optional.empty();
         } else if (lack.slaveAtRisk()) {
             return Optional.of(Phrase.of(
-                    "Stop the slave of {} now: its master has a new store, and the slave copies the empty tables within a minute.",
+                    "Stop the slave of {} now: its master has a new store, and the slave can copy the empty tables within seconds.",
                     group));
         }
-        return members.brokerAddrs().size() > 1
+        return members.brokerAddrs().size() > 1 || inspection.states().hasOutage(group)
                 ? Optional.empty()
                 : Optional.of(Phrase.of(
-                        "The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group.",
+                        "The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group, which forgets its earlier topics.",
                         group));
     }
 

@@ -120,9 +120,9 @@ public final class OutageChecks {
         if (!outage.kind().isRemoval() || !isSingleFailure(outage, inspection)) {
             return advise(finding, outage, inspection);
         }
-        return inspection.sources().servers().peers().isEmpty()
-                ? finding
-                : finding.advising(Advice.START_OR_DISMISS_EVERYWHERE);
+        boolean hasPeers = !inspection.sources().servers().peers().isEmpty();
+        return inspection.withStoreWarning(
+                hasPeers ? finding.advising(Advice.START_OR_DISMISS_EVERYWHERE) : finding, outage.group());
     }
 
     /** Returns a sentence that states what has happened to a broker. */

@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.BrokerFailure.Condition;
 import io.namesrv.server.observe.doctor.finding.Incident;
 import java.time.Instant;
@@ -26,11 +27,18 @@ final class OutageSummarizer {
      * The topics that clients cannot use.
      *
      * @param confirmed whether any topic is unavailable even if all awaited brokers register
-     * @param inDoubt see {@link TopicChecks#countInDoubt}
+     * @param inDoubt see {@link TopicChecks#inDoubt}
      * @param incomplete whether further topics can be unavailable
      * @param causes the sets of groups that make a topic unavailable together
+     * @param storeWarnings see {@link Inspection#storeWarningOf}, by group
      */
-    record Topics(long unavailable, boolean confirmed, long inDoubt, boolean incomplete, Set<Set<String>> causes) {}
+    record Topics(
+            long unavailable,
+            boolean confirmed,
+            long inDoubt,
+            boolean incomplete,
+            Set<Set<String>> causes,
+            Map<String, Phrase> storeWarnings) {}
 
     private final IncidentNumbers incidentNumbers = new IncidentNumbers();
 

@@ -5,6 +5,7 @@ import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.config.NamesrvConfig;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Findings;
@@ -225,12 +226,17 @@ public final class StandingChecks {
     private OutageSummarizer.Topics unavailableTopics(
             Map<CheckName, CheckResult> results, int inDoubt, Inspection inspection) {
         CheckResult check = Objects.requireNonNull(results.get(CheckName.TOPIC_UNAVAILABLE));
+        Map<String, Phrase> storeWarnings = new HashMap<>();
+        for (String group : sources.removals().lacking().byGroup().keySet()) {
+            inspection.storeWarningOf(group).ifPresent(warning -> storeWarnings.put(group, warning));
+        }
         return new OutageSummarizer.Topics(
                 check.unavailableTopics(),
                 check.counts().confirmed() > 0,
                 inDoubt,
                 check.silenced() > 0 || check.unavailable().moreUnavailableTopics(),
-                TopicChecks.causesInPlannedWork(inspection));
+                TopicChecks.causesInPlannedWork(inspection),
+                storeWarnings);
     }
 
     /** The suggestion of a drain must not rest on an outdated layout. */

@@ -303,7 +303,9 @@ final class TopicDiagnosis {
             return finding.advising(
                     repair.hasCommands() ? Advice.FOLLOW_OUTAGE_OR_CREATE : Advice.FOLLOW_OUTAGE, repair);
         }
-        return finding.advising(repair.hasCommands() ? Advice.START_OR_CREATE : Advice.START, repair);
+        return inspection.withStoreWarning(
+                finding.advising(repair.hasCommands() ? Advice.START_OR_CREATE : Advice.START, repair),
+                easiest.group());
     }
 
     /** Describes a topic that no broker has, from its removals. There must be at least one. */

@@ -33,6 +33,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -238,6 +239,13 @@ final class TopicVerdicts {
                                             topic,
                                             findings.get(0).phrase()))))
                     .orElseGet(this::absent);
+        } else if (inspection.expected().isReduced(topic, queues)
+                && related.containsKey(CheckName.MASTER_LACKS_TOPICS)) {
+            Finding reduced = Objects.requireNonNull(related.remove(CheckName.MASTER_LACKS_TOPICS))
+                    .get(0);
+            return failure(
+                    Severity.WARNING,
+                    reduced.withCause(Phrase.of("Consumers may miss messages of {}. {}", topic, reduced.phrase())));
         }
         for (TopicQueueEntry entry : queues) {
             if (isInDoubt(entry)) {

@@ -369,6 +369,16 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         return lacks;
     }
 
+    /** Returns whether the master of a group has a new store, and still lacks topics or queues of the previous one. */
+    public synchronized boolean hasLostStore(String name) {
+        Group group = groups.get(name);
+        return group != null
+                && group.newStore
+                && !(group.topics.isEmpty()
+                        && group.pending.isEmpty()
+                        && routes.omittedTopicsOf(name).isEmpty());
+    }
+
     /** Returns the earlier queues of the topics that masters have omitted, or have registered with fewer read queues. */
     public synchronized Map<String, List<TopicQueueEntry>> queuesByTopic() {
         Map<String, List<TopicQueueEntry>> queues = new HashMap<>();

@@ -91,12 +91,12 @@ export const CHINESE_DIAGNOSES = {
   'Start the broker.': '启动该 Broker。',
   'Start the broker. If it stays down, the command creates the topic on another group. Stored messages stay on their broker, and the queue of a message key changes. Add attributes such as message.type with -a. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '启动该 Broker。如果仍无法恢复，该命令会在其他 Broker 组上创建该主题。已存储的消息仍留在原 Broker 上，消息 Key 对应的队列会改变。message.type 等属性请用 -a 一并指定。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. No command is suggested, because the group is not in service, or the topics are static. Create them again with mqadmin, or remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。该组未在正常服务，或这些主题是静态主题，因此没有给出命令。请用 mqadmin 重新创建它们；不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store and you have not replaced it yet, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. No command is suggested, because the group is not in service, or the topics are static. Create them again with mqadmin, or remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失且尚未更换，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。该组未在正常服务，或这些主题是静态主题，因此没有给出命令。请用 mqadmin 重新创建它们；不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store and you have not replaced it yet, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失且尚未更换，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store and you have not replaced it yet, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. The commands create the topics again. Add attributes such as message.type with -a. Remove topics that are not needed with mqadmin deleteTopic. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失且尚未更换，请在其 Slave 复制空表之前停止该 Slave，再按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。这些命令会重新创建主题。message.type 等属性请用 -a 一并指定。不再需要的主题请用 mqadmin deleteTopic 删除。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Clients depend on other groups or on automatic creation, and cannot read the earlier messages of these topics from this master.':
     '客户端只能依靠其他组或自动创建，且无法从该 Master 读取这些主题此前的消息。',
   '{} Sends to {} fail if the broker does not create topics automatically.':
@@ -510,10 +510,13 @@ export const CHINESE_DIAGNOSES = {
     '{0} 的 Master 上，以下主题的读队列比存储丢失之前少：{1}。',
   '{} It lacks at least {} topics, and this name server could not remember the others.':
     '{0}它至少缺少 {1} 个主题，其余的本节点未能记住。',
-  'Stop the slave of {} now: its master has a new store, and the slave copies the empty tables within a minute.':
-    '请立即停止 {0} 的 Slave：其 Master 使用了新的存储，Slave 会在一分钟内复制空表。',
-  'The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group.':
-    '{0} 的 Master 使用了新的存储。如果本来就打算从空存储开始，请执行 mqnamesrv dismiss 并给出其组名。',
+  'Stop the slave of {} now: its master has a new store, and the slave can copy the empty tables within seconds.':
+    '请立即停止 {0} 的 Slave：其 Master 使用了新的存储，Slave 可能在几秒内就复制空表。',
+  'The master of {} has a new store. If it is meant to start empty, run mqnamesrv dismiss with the name of its group, which forgets its earlier topics.':
+    '{0} 的 Master 使用了新的存储。如果本来就打算从空存储开始，请执行 mqnamesrv dismiss 并给出其组名，它原有的主题将不再保留记录。',
+  'The master of {} has lost its store. Start the brokers of this group only as described in docs/operate.md#replace-the-store-of-a-master.':
+    '{0} 的 Master 已丢失存储。启动该组的 Broker 时，务必按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
+  'Consumers may miss messages of {}. {}': '消费者可能读不到 {0} 的部分消息。{1}',
   'No other name server has confirmed the failure of {}.': '尚无其他节点确认{0} 的故障。',
   'Start the brokers.': '启动这些 Broker。',
   'Check the network between the brokers and this name server, and their namesrvAddr.':

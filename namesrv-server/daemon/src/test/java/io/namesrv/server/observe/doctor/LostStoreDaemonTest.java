@@ -102,7 +102,8 @@ class LostStoreDaemonTest {
                 .startsWith(
                         "warning master_lacks_topics: The master of b1 has fewer read queues than before it lost its store: orders-0");
         assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
-        assertThat(server.explain("orders-7")).anyMatch(sentence -> sentence.contains("fewer read queues"));
+        assertThat(server.explain("orders-7").get(0))
+                .startsWith("Consumers may miss messages of orders-7. The master of b1 has fewer read queues");
 
         server.register(newStore(601, 8, TOPICS));
         assertThat(server.problems()).isEmpty();
@@ -149,6 +150,21 @@ class LostStoreDaemonTest {
 
         server.register(recreated);
         assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+    }
+
+    @Test
+    void advice_does_not_contradict_the_recipe_while_it_stops_the_brokers() throws Exception {
+        String warning = "The master of b1 has lost its store. Start the brokers of this group only as described in";
+        returnEmptyToSlave();
+
+        server.unregister(slave);
+        assertThat(server.report().toString()).contains(warning).doesNotContain("meant to start empty");
+
+        server.unregister(master);
+        server.advance(30_000);
+        assertThat(server.explain("orders-7")).anyMatch(sentence -> sentence.startsWith(warning));
+        assertThat(RestartableServer.textOf(server.report().getJSONObject("outage"), "advice"))
+                .startsWith(warning);
     }
 
     @Test

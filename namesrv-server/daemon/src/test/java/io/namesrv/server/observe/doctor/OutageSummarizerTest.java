@@ -375,7 +375,7 @@ class OutageSummarizerTest {
                 outage, location, outage.since(), states.isMissingMaster(outage), !young.contains(outage.group()))));
         return summarizer.summarize(
                 new BrokerFailures(failures, brokers),
-                new OutageSummarizer.Topics(causes.size(), !causes.isEmpty(), 0, false, causes),
+                new OutageSummarizer.Topics(causes.size(), !causes.isEmpty(), 0, false, causes, Map.of()),
                 UnresponsiveMasters.of(outages, states, new CommandSuggester("ns", "ns", false, true, false)),
                 OutageChecks.seemsIsolated(states),
                 true,

@@ -92,7 +92,7 @@ public enum Advice implements Labeled {
             " Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.";
 
     private static final String LOST_STORE =
-            "If the master has lost its store, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. ";
+            "If the master has lost its store and you have not replaced it yet, stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master. ";
 
     private static final String RESTORE_OR_CREATE = LOST_STORE
             + "The commands create the topics again. Add attributes such as message.type with -a. "
