@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RestartInOutageChaosIT {
     private static final int GROUPS = 200;
     private static final int TOPICS = 20_000;
-    private static final int STARTS = 7;
+    private static final int STARTS = 5;
+    private static final int REPETITIONS = 15;
 
     @TempDir
     private Path directory;
@@ -46,6 +47,7 @@ final class RestartInOutageChaosIT {
         final Scripts scripts;
         final List<Long> startMillis = new ArrayList<>();
         final List<Long> diagnosisMillis = new ArrayList<>();
+        final List<Long> repeatedMillis = new ArrayList<>();
         long unavailableTopics;
 
         Server(Path installation) throws IOException {
@@ -78,13 +80,28 @@ final class RestartInOutageChaosIT {
         void measureStart() throws Exception {
             long start = System.nanoTime();
             try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
-                daemon.awaitStarted();
+                int port = daemon.awaitStarted();
                 startMillis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
                 http.get("/api/v1/status");
                 Duration before = daemon.cpuTime();
                 unavailableTopics = http.json("/api/v1/problems").getLongValue("unavailableTopics");
                 diagnosisMillis.add(daemon.cpuTime().minus(before).toMillis());
+                if (diagnosisMillis.size() == STARTS) {
+                    repeatDiagnosis(daemon, port);
+                }
                 stop(daemon);
+            }
+        }
+
+        /** Each registration changes the routes, so that the server reads all topics again. */
+        private void repeatDiagnosis(DaemonProcess daemon, int port) throws Exception {
+            try (DaemonConnection connection = new DaemonConnection(port)) {
+                for (int i = 0; i < REPETITIONS; i++) {
+                    TestDaemon.register(connection, TestBroker.numbered(GROUPS + i));
+                    Duration before = daemon.cpuTime();
+                    http.json("/api/v1/problems");
+                    repeatedMillis.add(daemon.cpuTime().minus(before).toMillis());
+                }
             }
         }
 
@@ -130,11 +147,12 @@ final class RestartInOutageChaosIT {
         for (Server server : servers) {
             System.out.printf(
                     Locale.ROOT,
-                    "groupsPerTopic=%d earlier=%b startMs=%d diagnosisCpuMs=%d unavailable=%d fileBytes=%d%n",
+                    "groupsPerTopic=%d earlier=%b startMs=%d diagnosisCpuMs=%d repeatedCpuMs=%d  unavailable=%d fileBytes=%d%n",
                     groupsPerTopic,
                     servers.indexOf(server) > 0,
                     median(server.startMillis),
                     median(server.diagnosisMillis),
+                    median(server.repeatedMillis),
                     server.unavailableTopics,
                     server.fileBytes());
         }

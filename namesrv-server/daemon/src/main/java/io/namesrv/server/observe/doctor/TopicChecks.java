@@ -119,10 +119,16 @@ final class TopicChecks {
     private static Map<Cause, NameSampler<Rows>> findCauses(
             Inspection inspection, TopicDiagnosis diagnosis, Findings findings) {
         Map<Cause, NameSampler<Rows>> causes = new HashMap<>();
-        inspection
-                .lostQueues()
-                .forEach((topic, lost) ->
-                        add(List.of(topic), new Rows(diagnosis.queuesOf(topic), lost), diagnosis, findings, causes));
+        Map<Rows, List<String>> similar = new HashMap<>();
+        inspection.lostQueues().forEach((topic, lost) -> {
+            Rows rows = new Rows(diagnosis.queuesOf(topic), lost);
+            if (diagnosis.isOrdered(topic)) {
+                add(List.of(topic), rows, diagnosis, findings, causes);
+            } else {
+                similar.computeIfAbsent(rows, first -> new ArrayList<>()).add(topic);
+            }
+        });
+        similar.forEach((rows, topics) -> add(topics, rows, diagnosis, findings, causes));
         for (Placement placement : inspection.layout().placements()) {
             // An order topic has its own placement, so the first topic stands for all.
             if (diagnosis.isUnavailable(placement.topics().get(0), placement.queues(), List.of())) {

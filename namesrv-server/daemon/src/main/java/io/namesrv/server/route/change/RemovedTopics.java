@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -413,6 +414,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         restored.forEach(row -> action.accept(row.getKey(), row.getValue()));
         for (GroupRemoval removal : Set.copyOf(latest.values())) {
             GroupQueuesRemoval removed = removal.rows;
+            Map<TopicQueueEntry, RemovedQueues> described = new IdentityHashMap<>(); // most topics share their entries
             for (int i = 0; i < removed.topics().size(); i++) {
                 String topic = removed.topics().get(i);
                 for (TopicQueueEntry entry :
@@ -421,7 +423,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                         break;
                     }
                     if (removal.equals(latest.get(entry.brokerName()))) {
-                        action.accept(topic, removal.describe(entry));
+                        action.accept(topic, described.computeIfAbsent(entry, removal::describe));
                     }
                 }
             }

@@ -64,7 +64,9 @@ public final class LossFile implements Runnable, AutoCloseable {
 
     /** Restores the history from the file and from the events of earlier runs. A damaged file is ignored. */
     public synchronized void load(List<Event> events) {
-        history.restore(events, snapshots.mayLoad() ? read() : Optional.empty());
+        Optional<StoredLosses> stored = snapshots.mayLoad() ? read() : Optional.empty();
+        stored.ifPresent(losses -> savedHash = OptionalInt.of(losses.contentHash()));
+        history.restore(events, stored);
     }
 
     private Optional<StoredLosses> read() {
