@@ -91,11 +91,16 @@ record RegistrationScope(Kind kind, long waitMillis) {
                 table.size() == DEFAULT_PART_TOPICS || (shown.splits() && table.size() == shown.size());
         boolean smallerThanShown = table.size() < shown.size();
         boolean repeatsTable = sender == Sender.UNCHANGED && !smallerThanShown;
+        boolean hasNoEvidence = table.builtInTopics() == 0 && !table.omitsBuiltInTopic();
         boolean mayFollowFullPart = sender != Sender.CHANGED || table.size() < shown.previousSize();
 
-        if (table.builtInTopics() == 0) {
+        if (hasNoEvidence && returned && table.size() > 1 && !table.coversGroup()) {
+            // The group has no built-in topics either, so they prove nothing.
+            return undecided(smallReturn ? USUAL_PERIOD_MILLIS : LONGEST_PERIOD_MILLIS);
+        } else if (table.builtInTopics() == 0) {
             // A list is smaller than the table, and rarely has a topic for which the server still waits.
-            return smallerThanShown && !table.hasAwaitedTopic() ? CHANGED_TOPICS : PART;
+            boolean isList = sender == Sender.UNCHANGED || (smallerThanShown && !table.hasAwaitedTopic());
+            return isList ? CHANGED_TOPICS : PART;
         } else if (table.omitsBuiltInTopic() && !repeatsTable) {
             return PART;
         } else if (table.coversGroup()) {

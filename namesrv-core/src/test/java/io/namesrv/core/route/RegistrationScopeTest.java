@@ -11,13 +11,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class RegistrationScopeTest {
 
-    /** The facts are the components of {@link TableOverlap} that are true. "all" and "some" refer to the built-in topics. */
+    /**
+     * The facts are the components of {@link TableOverlap} that are true. "all" and "some" refer to the
+     * built-in topics, and "unknown" means that the group has none of them either.
+     */
     private static TableOverlap table(int size, String facts) {
         List<String> holds = List.of(facts.split(" ", -1));
         return new TableOverlap(
                 size,
                 holds.contains("all") || holds.contains("some") ? 1 : 0,
-                !holds.contains("all"),
+                !holds.contains("all") && !holds.contains("unknown"),
                 holds.contains("covers"),
                 !holds.contains("covers") && !holds.contains("repeats"),
                 holds.contains("repeats"),
@@ -29,11 +32,14 @@ final class RegistrationScopeTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
             # case                        | size | facts                    | sender          | splits | shown | previous | kind           | wait
+            no built-in topics anywhere   |   20 | unknown                  | RETURNED        | false  |     0 |        0 | UNDECIDED      | 35000
+            the same with a large table   |  100 | unknown                  | RETURNED        | false  |     0 |        0 | UNDECIDED      | 65000
+            the same once more            |   20 | unknown awaited          | UNCHANGED       | false  |    20 |       20 | CHANGED_TOPICS |     0
             list                          |    2 | none                     | CHANGED         | false  |    50 |       50 | CHANGED_TOPICS |     0
             empty rest                    |    0 | none                     | CHANGED         | true   |   800 |      800 | CHANGED_TOPICS |     0
             rest with an awaited topic    |    1 | none awaited             | CHANGED         | false  |    50 |       50 | PART           |     0
             as large as the table         |   50 | none                     | CHANGED         | false  |    50 |       50 | PART           |     0
-            first part of a new group     | 5000 | none covers              | RETURNED        | false  |     0 |        0 | PART           |     0
+            first part of a new group     | 5000 | unknown covers           | RETURNED        | false  |     0 |        0 | PART           |     0
             some built-in topics          |   20 | some                     | NEW_STORE       | false  |     0 |        0 | PART           |     0
             the same table once more      |   20 | some                     | UNCHANGED       | true   |    20 |       20 | WHOLE_TABLE    | 35000
             list with a built-in topic    |    2 | some                     | UNCHANGED       | false  |    50 |       50 | PART           |     0
