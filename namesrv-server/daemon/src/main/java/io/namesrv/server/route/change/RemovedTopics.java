@@ -414,7 +414,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         restored.forEach(row -> action.accept(row.getKey(), row.getValue()));
         for (GroupRemoval removal : Set.copyOf(latest.values())) {
             GroupQueuesRemoval removed = removal.rows;
-            Map<TopicQueueEntry, RemovedQueues> described = new IdentityHashMap<>(); // most topics share their entries
+            var described = new IdentityHashMap<TopicQueueEntry, RemovedQueues>(); // most topics share their entries
             for (int i = 0; i < removed.topics().size(); i++) {
                 String topic = removed.topics().get(i);
                 for (TopicQueueEntry entry :
