@@ -140,14 +140,15 @@ final class LackingMasters {
         return lacks;
     }
 
-    /** The master can have got its topics back while this server was down. Only its registration shows that. */
+    /** The master can have got its topics back while this server was down. Its first registration need not show that. */
     Optional<Severity> unconfirmedAs(String group) {
         GroupStates states = inspection.states();
-        boolean hasNotRegistered = !states.waitingTime().isZero()
-                && states.outageOf(group)
-                        .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
-                        .isPresent();
-        return hasNotRegistered || states.awaitsMaster(group) ? Optional.of(Severity.WARNING) : Optional.empty();
+        boolean mayHaveEnded = !states.waitingTime().isZero()
+                && (inspection.sources().removals().lacking().isFromEarlierRun(group)
+                        || states.outageOf(group)
+                                .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED)
+                                .isPresent());
+        return mayHaveEnded || states.awaitsMaster(group) ? Optional.of(Severity.WARNING) : Optional.empty();
     }
 
     private boolean isComplete(String group) {

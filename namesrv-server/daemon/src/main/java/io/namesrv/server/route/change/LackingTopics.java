@@ -76,6 +76,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         boolean newStore;
         boolean slaveAtRisk;
         boolean complete = true;
+        boolean fromEarlierRun;
 
         Group(String name, String cluster, Instant since, long nowMillis) {
             this.name = name;
@@ -154,6 +155,9 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     /** Compares a master with its predecessor, and returns whether it has a new store. */
     synchronized boolean masterEntered(BrokerLiveInfo master) {
         AbsentMaster previous = absentMasters.remove(master.brokerName());
+        if (previous != null && groups.containsKey(master.brokerName())) {
+            groupOf(master.brokerName(), master.clusterName()).latestPartMillis = brokerClock.millis();
+        }
         if (previous == null
                 || master.dataVersion().counter() > previous.dataVersion().counter()
                 || master.dataVersion().equals(previous.dataVersion())) {
@@ -379,6 +383,12 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
                         && routes.omittedTopicsOf(name).isEmpty());
     }
 
+    /** Returns whether a group has lacked topics since before the start of this server. */
+    public synchronized boolean isFromEarlierRun(String name) {
+        Group group = groups.get(name);
+        return group != null && group.fromEarlierRun;
+    }
+
     /** Returns the earlier queues of the topics that masters have omitted, or have registered with fewer read queues. */
     public synchronized Map<String, List<TopicQueueEntry>> queuesByTopic() {
         Map<String, List<TopicQueueEntry>> queues = new HashMap<>();
@@ -469,6 +479,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
             }
             Instant since = lack.since().equals(Instant.EPOCH) ? clock.instant() : lack.since();
             Group group = new Group(lack.group(), lack.cluster(), since, brokerClock.millis());
+            group.fromEarlierRun = true;
             group.newStore = lack.newStore();
             group.slaveAtRisk = lack.slaveAtRisk();
             group.complete = lack.topics().complete() && lack.pending().complete();

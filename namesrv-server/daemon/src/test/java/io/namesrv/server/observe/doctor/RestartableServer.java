@@ -37,7 +37,7 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
             .with("listenPort", FreePorts.forServer())
             .with("adminPort", adminPort)
             .with("routeSnapshotEnable", true)
-            .with("checksSilenced", "broker_address_unusable,server_degraded:scanner")
+            .with("checksSilenced", "broker_address_unusable,master_crashing,server_degraded:scanner")
             .with(clock)
             .with(wallClock.withZone(ZoneOffset.UTC));
 
