@@ -101,9 +101,9 @@ final class MissingTopicsCheck {
 
         private List<String> search(String topic) {
             if (missing.size() < INDEXED_FROM) {
-                return SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
+                return SimilarTopics.find(TopicChecks.namesInUse(inspection), topic);
             } else if (index == null) {
-                index = new TopicNameIndex(inspection.sources().routes().allTopicList(), missing.keySet());
+                index = new TopicNameIndex(TopicChecks.namesInUse(inspection), missing.keySet());
             }
             return index.similarTo(topic);
         }

@@ -76,6 +76,15 @@ final class TopicChecks {
         return all;
     }
 
+    /** Returns the names that a client can have mistyped: the topics with a route, and the removed ones that are still queried. */
+    static List<String> namesInUse(Inspection inspection) {
+        ClusterSources sources = inspection.sources();
+        Set<String> removed = sources.removals().topics().names();
+        List<String> names = new ArrayList<>(sources.routes().allTopicList());
+        names.addAll(missingTopics(sources, removed::contains, inspection.now()).keySet());
+        return names;
+    }
+
     /**
      * Finds topics that producers cannot write to or consumers cannot read, unless their own permission forbids it. Topics
      * that fail because of the same groups are one finding.

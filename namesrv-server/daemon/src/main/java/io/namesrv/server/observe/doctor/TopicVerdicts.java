@@ -306,7 +306,7 @@ final class TopicVerdicts {
         } else if (!removed.isEmpty()) {
             return failure(Severity.ERROR, diagnosis.removed(topic, removed));
         }
-        List<String> similar = SimilarTopics.find(inspection.sources().routes().allTopicList(), topic);
+        List<String> similar = SimilarTopics.find(TopicChecks.namesInUse(inspection), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
         Finding cause = new UnknownTopics(inspection, diagnosis)
                 .describe(topic, similar, related.isEmpty())

@@ -76,6 +76,26 @@ class RepairScriptsDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void typing_error_of_a_removed_topic_that_clients_still_query_gets_no_command() throws Exception {
+        daemon.register(broker(1, "payments", "orders"));
+        daemon.register(broker(1).counter(2));
+        for (String topic : List.of("payments", "orders")) {
+            daemon.request(Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", topic));
+        }
+        keepQueryingAll(List.of("payments", "paymnets", "orders-v2"), TOPICS_PER_CLIENT);
+
+        PrintedScript script = script("topic_missing");
+
+        assertThat(script.commands())
+                .map(this::stable)
+                .containsExactly(
+                        "mqadmin updateTopic -t orders-v2 -r 8 -w 8 -p 6 -c c1",
+                        "mqadmin updateTopic -t payments -r 4 -w 4 -p 6 -b 10.1.0.2:10911");
+        assertThat(script.comments()).contains("No command for paymnets.", "Did you mean payments?");
+        assertThat(http.json("/api/v1/explain?topic=paymnets").toString()).contains("Did you mean payments?");
+    }
+
+    @Test
     void script_notices_a_similar_topic_that_was_created_after_the_last_report() throws Exception {
         daemon.register(broker(1));
         keepQuerying("paymnets");

@@ -68,6 +68,15 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
             identity = TestBroker.numbered(number);
         }
 
+        /** A deletion ends all findings about the topic, so a repair can restore only the queues that were deleted. */
+        void delete(String topic) {
+            Topic removed = store.remove(topic);
+            if (removed != null) {
+                earlier.put(topic, removed);
+                counter++;
+            }
+        }
+
         /** A broker with a restricted permission registers all its topics with that permission. */
         TestBroker broker() {
             Stream<Topic> own =
@@ -162,7 +171,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
             case 6 -> {
                 history.add("delete " + topic);
                 deleted.add(topic);
-                groups.stream().filter(each -> each.store.remove(topic) != null).forEach(each -> each.counter++);
+                groups.forEach(each -> each.delete(topic));
                 daemon.request(Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", topic));
             }
             case 7, 8 -> loseStore(group, random);
@@ -174,15 +183,16 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         group.counter++;
     }
 
-    /** The master crashes and starts empty. Sends then create some of its topics again, with one queue. */
+    /** The master crashes and starts empty. Sends then create some of its writable topics again, with one queue. */
     private void loseStore(Group group, Random random) throws IOException {
         if (!group.running) {
             return;
         }
         daemon.request(group.identity.unregister());
         daemon.awaitGroupRemoved(group.identity.name());
-        List<String> created = group.store.keySet().stream()
-                .filter(any -> random.nextBoolean())
+        List<String> created = group.store.values().stream()
+                .filter(topic -> random.nextBoolean() && topic.perm() == 6)
+                .map(Topic::name)
                 .toList();
         group.store.clear();
         group.counter = 0;
