@@ -3,6 +3,7 @@ package io.namesrv.server.json;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONReader;
+import com.alibaba.fastjson2.JSONWriter;
 import com.alibaba.fastjson2.JSONWriter.Feature;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
@@ -90,6 +91,7 @@ public final class RecordJson {
     };
 
     private static final int DEPTH_MAX = 8;
+    private static final int REUSED_BYTES_MAX = 64 << 10;
 
     /** The nesting that {@link #parse} accepts. */
     public static final int PARSE_DEPTH_MAX = 256;
@@ -109,7 +111,12 @@ public final class RecordJson {
 
     /** Returns one line of JSON in UTF-8, without raw control characters. */
     public static byte[] encode(Object value) {
-        byte[] json = JSON.toJSONBytes(toTree(value), Feature.WriteNulls);
+        JSONWriter writer = JSONWriter.ofUTF8(Feature.WriteNulls);
+        writer.writeAny(toTree(value));
+        byte[] json = writer.getBytes();
+        if (json.length <= REUSED_BYTES_MAX) {
+            writer.close(); // only returns the buffer to fastjson2, which would keep up to 16 buffers of 8 MiB forever
+        }
         for (byte character : json) {
             if (character < 0 || character == 0x7F) {
                 return escapeControls(new String(json, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);

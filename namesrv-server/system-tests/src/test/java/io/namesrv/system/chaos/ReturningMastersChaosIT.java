@@ -170,7 +170,9 @@ final class ReturningMastersChaosIT {
             }
 
             awaitUnavailableTopics(10_000);
-            printHeap("empty", before, cluster.liveHeap());
+            long after = cluster.liveHeap();
+            printHeap("empty", before, after);
+            assertThat(after - before).isLessThan(5L << 20);
         }
     }
 
