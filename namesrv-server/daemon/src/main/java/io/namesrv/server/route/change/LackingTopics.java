@@ -10,7 +10,6 @@ import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.QueuesAddition;
-import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.route.RouteInfoManager;
@@ -61,39 +60,13 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
      */
     public record Lack(Instant since, boolean newStore, boolean slaveAtRisk, boolean complete) {}
 
-    /** The lock of the enclosing object guards all fields. */
-    private static final class Group {
-        final String name;
-        final String cluster;
-        final Instant since;
-        final Map<String, TopicQueueEntry> topics = new HashMap<>();
-
-        /** The topics that a further part of the master's table can still contain. */
-        final Map<String, TopicQueueEntry> pending = new HashMap<>();
-
-        long latestPartMillis;
-        long lastExpectedMillis;
-        boolean newStore;
-        boolean slaveAtRisk;
-        boolean complete = true;
-        boolean fromEarlierRun;
-
-        Group(String name, String cluster, Instant since, long nowMillis) {
-            this.name = name;
-            this.cluster = cluster;
-            this.since = since;
-            this.latestPartMillis = nowMillis;
-            this.lastExpectedMillis = nowMillis;
-        }
-    }
-
     private final RouteInfoManager routes;
     private final LostBrokers lostBrokers;
     private final RemovedTopics removed;
     private final Clock clock;
     private final MonotonicClock brokerClock;
     private final long topicsMax;
-    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<String, LackingGroup> groups = new TreeMap<>();
     private final Map<String, AbsentMaster> absentMasters = new TreeMap<>();
     private long topicCount;
     private long version;
@@ -166,7 +139,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
             dismiss(master.brokerName());
             return false;
         }
-        Group group = groupOf(master.brokerName(), master.clusterName());
+        LackingGroup group = groupOf(master.brokerName(), master.clusterName());
         group.slaveAtRisk |= !group.newStore
                 && routes.membersOfGroup(group.name).stream()
                         .anyMatch(live -> !live.broker().isMaster());
@@ -192,7 +165,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     }
 
     private void keepIfReduced(QueueEdit edit, TopicQueueEntry before) {
-        Group group = groups.get(before.brokerName());
+        LackingGroup group = groups.get(before.brokerName());
         if (group != null && group.newStore && readQueues(edit.after()) < readQueues(edit.before())) {
             // Without a master, a restored topic expires because a slave lacks it.
             add(group, absentMasters.containsKey(group.name) ? group.pending : group.topics, edit.topic(), before);
@@ -219,27 +192,23 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     }
 
     private void keepIfMarked(String topic, TopicQueueEntry entry, GroupClusters clusters) {
-        Group known = groups.get(entry.brokerName());
-        if (isConfirmed(entry, known != null && known.newStore)) {
-            Group group = groupOf(entry.brokerName(), clusters.of(entry.brokerName()));
+        LackingGroup known = groups.get(entry.brokerName());
+        if (LackingGroup.isConfirmed(entry, known != null && known.newStore)) {
+            LackingGroup group = groupOf(entry.brokerName(), clusters.of(entry.brokerName()));
             add(group, group.topics, topic, entry);
         } else if (known != null && known.newStore && !entry.isRegistered()) {
             add(known, known.pending, topic, entry);
         }
     }
 
-    /** Unless the store is new, a restored topic that the master omits was probably deleted while this server was down. */
-    private static boolean isConfirmed(TopicQueueEntry entry, boolean newStore) {
-        return entry.omission().isConfirmed() && (newStore || !entry.restored());
-    }
-
-    private Group groupOf(String name, String cluster) {
+    private LackingGroup groupOf(String name, String cluster) {
         version++;
-        return groups.computeIfAbsent(name, first -> new Group(name, cluster, clock.instant(), brokerClock.millis()));
+        return groups.computeIfAbsent(
+                name, first -> new LackingGroup(name, cluster, clock.instant(), brokerClock.millis()));
     }
 
-    private void add(Group group, Map<String, TopicQueueEntry> target, String topic, TopicQueueEntry entry) {
-        if (!isOfApplication(topic, group.name, group.cluster)) {
+    private void add(LackingGroup group, Map<String, TopicQueueEntry> target, String topic, TopicQueueEntry entry) {
+        if (!group.isOfApplication(topic)) {
             return;
         }
         TopicQueueEntry known = target.get(topic);
@@ -252,10 +221,6 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         }
     }
 
-    private static boolean isOfApplication(String topic, String group, String cluster) {
-        return TopicKind.of(topic, name -> name.equals(group) || name.equals(cluster)) == TopicKind.NORMAL;
-    }
-
     private void remove(Map<String, TopicQueueEntry> source, String topic) {
         if (source.remove(topic) != null) {
             topicCount -= RemovedTopics.weightOf(topic);
@@ -266,7 +231,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
     @Override
     public synchronized void deletionRequested(
             String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
-        for (Group group : groups.values()) {
+        for (LackingGroup group : groups.values()) {
             if (clusters.test(group.cluster)) {
                 remove(group.topics, topic);
                 remove(group.pending, topic);
@@ -276,11 +241,11 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
 
     /** Forgets what a group lacks, and returns whether it lacked anything. */
     synchronized boolean dismiss(String name) {
-        Group group = groups.remove(name);
+        LackingGroup group = groups.remove(name);
         if (group == null) {
             return false;
         }
-        boolean lackedTopics = !group.topics.isEmpty() || !group.pending.isEmpty();
+        boolean lackedTopics = !group.isEmpty();
         List.of(group.topics, group.pending)
                 .forEach(source -> List.copyOf(source.keySet()).forEach(topic -> remove(source, topic)));
         version++;
@@ -302,7 +267,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         long tablesVersion = routes.publishedVersion();
         long markChanges = routes.markChanges();
         boolean hasChanged = !compared.equals(List.of(tablesVersion, markChanges, version));
-        for (Group group : List.copyOf(groups.values())) {
+        for (LackingGroup group : List.copyOf(groups.values())) {
             List<BrokerLiveInfo> members = routes.membersOfGroup(group.name);
             if (!members.isEmpty() || isExpected.test(group.name)) {
                 group.lastExpectedMillis = brokerClock.millis();
@@ -332,30 +297,27 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         return version;
     }
 
-    private void compareWithTables(Group group) {
+    private void compareWithTables(LackingGroup group) {
         for (Map<String, TopicQueueEntry> source : List.of(group.topics, group.pending)) {
-            source.keySet().stream()
-                    .filter(topic -> routes.queuesOf(topic, group.name)
-                            .filter(TopicQueueEntry::isRegistered)
-                            .filter(current -> !group.newStore
-                                    || current.declared().readQueueNums()
-                                            >= readQueues(Optional.ofNullable(source.get(topic))))
+            source.entrySet().stream()
+                    .filter(lacked -> routes.queuesOf(lacked.getKey(), group.name)
+                            .filter(current -> group.isReplacedBy(lacked.getValue(), current))
                             .isPresent())
+                    .map(Map.Entry::getKey)
                     .toList()
                     .forEach(topic -> remove(source, topic));
         }
         if (group.newStore) {
             routes.omittedTopicsOf(group.name).forEach((topic, entry) -> {
-                if (entry.restored() && isConfirmed(entry, true)) {
+                if (entry.restored() && LackingGroup.isConfirmed(entry, true)) {
                     add(group, group.topics, topic, entry);
                 }
             });
         }
     }
 
-    private boolean isRepaired(Group group) {
-        return group.topics.isEmpty()
-                && group.pending.isEmpty()
+    private boolean isRepaired(LackingGroup group) {
+        return group.isEmpty()
                 && (!group.newStore
                         || (hasPassed(group.latestPartMillis, MARKING_TIME)
                                 && routes.omittedTopicsOf(group.name).isEmpty()));
@@ -375,24 +337,22 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
 
     /** Returns whether the master of a group has a new store, and still lacks topics or queues of the previous one. */
     public synchronized boolean hasLostStore(String name) {
-        Group group = groups.get(name);
+        LackingGroup group = groups.get(name);
         return group != null
                 && group.newStore
-                && !(group.topics.isEmpty()
-                        && group.pending.isEmpty()
-                        && routes.omittedTopicsOf(name).isEmpty());
+                && !(group.isEmpty() && routes.omittedTopicsOf(name).isEmpty());
     }
 
     /** Returns whether a group has lacked topics since before the start of this server. */
     public synchronized boolean isFromEarlierRun(String name) {
-        Group group = groups.get(name);
+        LackingGroup group = groups.get(name);
         return group != null && group.fromEarlierRun;
     }
 
     /** Returns the earlier queues of the topics that masters have omitted, or have registered with fewer read queues. */
     public synchronized Map<String, List<TopicQueueEntry>> queuesByTopic() {
         Map<String, List<TopicQueueEntry>> queues = new HashMap<>();
-        for (Group group : groups.values()) {
+        for (LackingGroup group : groups.values()) {
             group.topics.forEach((topic, entry) ->
                     queues.computeIfAbsent(topic, first -> new ArrayList<>(1)).add(entry));
         }
@@ -412,7 +372,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
         return List.copyOf(absentMasters.values());
     }
 
-    /** Includes the marks of the tables, which the route snapshot omits. */
+    /** Includes the groups whose lack only the marks of the tables show. */
     List<StoredLosses.Lack> storedLacks(Budget budget) {
         Map<String, String> clusters = new TreeMap<>();
         routes.brokers().forEach(live -> clusters.put(live.brokerName(), live.clusterName()));
@@ -420,47 +380,17 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
             groups.forEach((name, group) -> clusters.put(name, group.cluster));
         }
         List<StoredLosses.Lack> lacks = new ArrayList<>();
-        clusters.forEach((name, cluster) -> store(name, cluster, budget).ifPresent(lacks::add));
+        clusters.forEach((name, cluster) -> {
+            LackingGroup copy = copyOf(name, cluster);
+            copy.addMarked(routes);
+            copy.toStored(budget).ifPresent(lacks::add);
+        });
         return lacks;
     }
 
-    private Optional<StoredLosses.Lack> store(String name, String cluster, Budget budget) {
-        Group copy = copyOf(name, cluster);
-        routes.omittedTopicsOf(name).forEach((topic, entry) -> {
-            if (isConfirmed(entry, copy.newStore) && isOfApplication(topic, name, cluster)) {
-                copy.topics.putIfAbsent(topic, entry);
-            }
-        });
-        if (copy.topics.isEmpty() && !copy.newStore) {
-            return Optional.empty();
-        }
-        return Optional.of(new StoredLosses.Lack(
-                cluster,
-                name,
-                copy.since,
-                copy.newStore,
-                copy.slaveAtRisk,
-                store(copy.topics, budget, copy.complete),
-                store(copy.pending, budget, true)));
-    }
-
-    /** The start of a lack that only the tables show is unknown, which {@link Instant#EPOCH} stands for. */
-    private synchronized Group copyOf(String name, String cluster) {
-        Group group = groups.getOrDefault(name, new Group(name, cluster, Instant.EPOCH, 0));
-        Group copy = new Group(name, cluster, group.since, 0);
-        copy.topics.putAll(group.topics);
-        copy.pending.putAll(group.pending);
-        copy.newStore = group.newStore;
-        copy.slaveAtRisk = group.slaveAtRisk;
-        copy.complete = group.complete;
-        return copy;
-    }
-
-    private static StoredTopics store(Map<String, TopicQueueEntry> topics, Budget budget, boolean complete) {
-        var builder = new StoredTopics.Builder(budget, group -> true, complete);
-        Map<TopicQueueEntry, List<TopicQueueEntry>> lists = new HashMap<>();
-        topics.forEach((topic, entry) -> builder.add(topic, lists.computeIfAbsent(entry, List::of)));
-        return builder.build();
+    private synchronized LackingGroup copyOf(String name, String cluster) {
+        LackingGroup group = groups.get(name);
+        return group != null ? group.copy() : new LackingGroup(name, cluster, LackingGroup.SINCE_UNKNOWN, 0);
     }
 
     synchronized void restore(StoredLosses stored) {
@@ -477,12 +407,7 @@ public final class LackingTopics implements RouteChangePublisher.Listener {
             if (forgotten.contains(lack.group())) {
                 continue;
             }
-            Instant since = lack.since().equals(Instant.EPOCH) ? clock.instant() : lack.since();
-            Group group = new Group(lack.group(), lack.cluster(), since, brokerClock.millis());
-            group.fromEarlierRun = true;
-            group.newStore = lack.newStore();
-            group.slaveAtRisk = lack.slaveAtRisk();
-            group.complete = lack.topics().complete() && lack.pending().complete();
+            LackingGroup group = LackingGroup.restore(lack, clock.instant(), brokerClock.millis());
             groups.put(group.name, group);
             lack.topics().forEach((topic, queues) -> add(group, group.topics, topic, queues.get(0)));
             lack.pending().forEach((topic, queues) -> add(group, group.pending, topic, queues.get(0)));
