@@ -79,8 +79,22 @@ final class PeerChecks {
         all.stream()
                 .filter(server -> !server.responded() && (server.reached() || !compared))
                 .findFirst()
-                .ifPresent(server -> findings.skip(Phrase.of("{} returned no data", server.server())));
+                .ifPresentOrElse(
+                        server -> findings.skip(Phrase.of("{} returned no data", server.server())),
+                        () -> skipIfAllPeersHaveFailed(latest.get(), inspection, findings));
         return latest;
+    }
+
+    /** The result stays until the next comparison, but says nothing about a peer that has failed since. */
+    private static void skipIfAllPeersHaveFailed(
+            ComparisonResult comparison, Inspection inspection, Findings findings) {
+        List<PeerView> compared = inspection.sources().servers().peers().stream()
+                .filter(peer -> comparison.hasDataOf(peer.address()))
+                .toList();
+        if (!compared.isEmpty()
+                && compared.stream().allMatch(peer -> peer.failure().isPresent())) {
+            findings.skip(Phrase.of("{} does not respond", compared.get(0).address()));
+        }
     }
 
     /** The comparison reaches this server at a local address, which means another server on other machines. */

@@ -133,7 +133,7 @@ public record ComparisonResult(
         return servers.stream().anyMatch(ServerSummary::reached);
     }
 
-    boolean hasDataOf(String address) {
+    public boolean hasDataOf(String address) {
         return servers.stream().anyMatch(server -> server.server().equals(address) && server.responded());
     }
 

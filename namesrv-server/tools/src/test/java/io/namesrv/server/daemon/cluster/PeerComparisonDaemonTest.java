@@ -162,6 +162,29 @@ class PeerComparisonDaemonTest {
         assertThat(job.latest().orElseThrow().equal()).isTrue();
     }
 
+    @Test
+    @MostlyWaits
+    void checks_do_not_pass_after_the_only_peer_has_stopped() throws Exception {
+        comparing
+                .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 1)
+                .with("comparePeers", "127.0.0.1:" + peerPort)
+                .restart();
+        PeerComparisonJob job = comparing.internals().comparisons();
+        await().atMost(Duration.ofSeconds(30)).until(() -> differences(job).equals(Optional.of(0L)));
+        job.close(); // as if the next comparison were far away
+        Http http = new Http(adminPort);
+        assertThat(http.json("/api/v1/checks/peer_brokers_differ").getString("skipped"))
+                .isNull();
+
+        peer.stop();
+
+        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            comparing.internals().repairNow();
+            assertThat(http.json("/api/v1/checks/peer_brokers_differ").getString("skipped"))
+                    .isEqualTo("127.0.0.1:" + peerPort + " does not respond");
+        });
+    }
+
     private Optional<Long> differences(PeerComparisonJob job) {
         return job.peers().get("127.0.0.1:" + peerPort).differences();
     }
