@@ -205,8 +205,10 @@ final class ReturningMastersChaosIT {
         try (Cluster cluster = new Cluster("", true)) {
             for (int group = 0; group < groups; group++) {
                 cluster.addSlave(group, table(group, 2000));
-                cluster.registerInParts(group, table(group, 1000), partSize);
-                cluster.registerInParts(group, table(group, 1000), partSize);
+                // The omissions of a split master are confirmed two periods after its return.
+                for (int period = 0; period <= 2; period++) {
+                    cluster.registerInParts(group, table(group, 1000), partSize);
+                }
             }
             awaitUnavailableTopics(1000);
 
