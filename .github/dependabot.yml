@@ -12,14 +12,11 @@ updates:
       - dependency-name: "org.apache.rocketmq:*"
       # Must be the version that netty-bom names.
       - dependency-name: "io.netty:netty-tcnative*"
-      # Later releases need JDK 21.
-      - dependency-name: "com.google.errorprone:*"
-        versions: [">= 2.43"]
   - package-ecosystem: npm
     directory: /.ci/javascript
     schedule:
       interval: monthly
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/java]
     schedule:
       interval: monthly

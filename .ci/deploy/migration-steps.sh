@@ -105,7 +105,7 @@ install_machine() {
     as_operator "$(unpack_commands; manual install.md 'Build and unpack' 3)"
     # With the optimizing compiler, the JVM can crash under qemu.
     manual migrate.md '2. Create a start script' 2 |
-        sed "s/17-openjdk/&-amd64/; s/;ns2:9876;ns3:9876//; s/rocketmq-namesrv/$2/; s/^ACCOUNT=rocketmq/ACCOUNT=$1/
+        sed "s/;ns2:9876;ns3:9876//; s/rocketmq-namesrv/$2/; s/^ACCOUNT=rocketmq/ACCOUNT=$1/
             s/^JVM_OPTIONS=\"/&-XX:TieredStopAtLevel=1/" |
         install -o "$1" -m 644 /dev/stdin /etc/rocketmq/namesrv.env
     printf '%s\n' '[Unit]' "${@:3}" '[Service]' 'ExecStart=/opt/rocketmq/bin/mqbroker -n 10.2.0.1:9876' \

@@ -10,7 +10,7 @@ make_base() {
     mv "$work/base.new" "$work/base"
 }
 
-# Creates $work/guest: Debian with a kernel, systemd, supervisord, Docker and Java 17.
+# Creates $work/guest: Debian with a kernel, systemd, supervisord, Docker, and a runtime from the JDK of the build.
 make_guest() {
     [ ! -d "$work/guest" ] || return 0
     make_base
@@ -18,16 +18,20 @@ make_guest() {
     rm -rf "$root"
     cp -a "$work/base" "$root"
     printf '#!/bin/sh\nexit 101\n' | install -m 755 /dev/stdin "$root/usr/sbin/policy-rc.d"
-    mkdir -p "$root/etc/initramfs-tools/conf.d" "$root/usr/share/man/man1"
+    mkdir -p "$root/etc/initramfs-tools/conf.d"
     printf 'MODULES=list\nCOMPRESS=gzip\nRESUME=none\n' >"$root/etc/initramfs-tools/conf.d/small"
     printf 'virtio_pci\nvirtio_blk\next4\ncrc32c_generic\n' >"$root/etc/initramfs-tools/modules"
     unshare -m chroot "$root" sh -ec 'mount -t proc proc /proc
         apt-get update -qq
         DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o Dpkg::Options::=--force-confold \
             -o Dpkg::Options::=--force-unsafe-io systemd systemd-sysv udev dbus kmod linux-image-amd64 sudo iproute2 procps curl \
-            openssl openjdk-17-jre-headless docker.io docker-compose apparmor iptables supervisor
+            openssl docker.io docker-compose apparmor iptables supervisor
         apt-get clean'
     rm "$root/usr/sbin/policy-rc.d"
+    # Debian 12 has no package of Java 25. The directory is the one that the manual names.
+    "${JAVA_HOME:+$JAVA_HOME/bin/}jlink" --generate-cds-archive --output "$root/usr/lib/jvm/java-25-openjdk" \
+        --add-modules java.se,jdk.charsets,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported
+    ln -s /usr/lib/jvm/java-25-openjdk/bin/java "$root/usr/bin"
     mv "$root" "$work/guest"
 }
 
@@ -80,13 +84,11 @@ prepare_image() {
 }
 
 prepare_wine() {
-    # Debian's Maven has no script for Windows. The build on Linux downloads all that the offline build in Wine needs.
-    [ -d "$work/maven" ] || (cd "$work" && mvn -B -ntp dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.8.8:zip:bin \
+    # The build on Linux downloads all that the offline build in Wine needs.
+    [ -d "$work/maven" ] || (cd "$work" && mvn -B -ntp dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:zip:bin \
         -DoutputDirectory="$work/maven" -DmarkersDirectory="$work/maven")
-    # Maven's optional library for colours crashes in Wine.
-    rm -f "$work"/maven/*/lib/jansi-*.jar
     [ ! -f "$work/windows/Library/lib/jvm/bin/java.exe" ] || return 0
-    HOME=$work micromamba create -y -r "$work/mamba" -p "$work/windows" --platform win-64 --no-deps -c conda-forge openjdk=17
+    HOME=$work micromamba create -y -r "$work/mamba" -p "$work/windows" --platform win-64 --no-deps -c conda-forge openjdk=25
 }
 
 prepare_systemd() {
@@ -106,7 +108,7 @@ prepare_docker() {
     local runtime=$work/image/opt/java/openjdk
     rm -rf "$work/image"
     "${JAVA_HOME:+$JAVA_HOME/bin/}jlink" --output "$runtime" --strip-java-debug-attributes \
-        --add-modules java.naming,java.net.http,java.sql,jdk.charsets,jdk.crypto.ec,jdk.management,jdk.net,jdk.unsupported
+        --add-modules java.naming,java.net.http,java.sql,jdk.charsets,jdk.management,jdk.net,jdk.unsupported
     "$runtime/bin/java" -Xshare:dump
     # The emulated Docker needs about a second for each megabyte.
     tar cf "$work/image/root.tar" --exclude={perl*,gconv,libapt*,libdb-*,libgnutls*,zoneinfo,./var/lib/dpkg,./usr/share/man} \

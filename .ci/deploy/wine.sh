@@ -4,7 +4,7 @@
 
 maven_files=$HOME/.m2
 export HOME=$work WINEPREFIX=$work/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
-export JAVA_HOME='C:\Program Files\jdk 17'
+export JAVA_HOME='C:\Program Files\jdk 25'
 drive=$WINEPREFIX/drive_c
 profile=$drive/users/root
 pid_file=$profile/namesrv/namesrv.pid
@@ -78,7 +78,7 @@ stale_pid_file_stops_nothing() {
 java_8_is_rejected_with_a_message() {
     mkdir -p "$drive/jdk 8 (x86)/bin"
     printf '@echo java full version "1.8.0_472-b08" 1>&2\r\n' >"$drive/jdk 8 (x86)/bin/java.cmd"
-    JAVA_HOME='C:\jdk 8 (x86)' prints 'Java 17 or later is needed, but .* is 1.8.0_472' script mqnamesrv.cmd
+    JAVA_HOME='C:\jdk 8 (x86)' prints 'Java 25 or later is needed, but .* is 1.8.0_472' script mqnamesrv.cmd
 }
 
 # Starts Maven as mvn.cmd does. Wine's cmd cannot run that script.
@@ -103,7 +103,7 @@ clone_prints_its_build_command_and_then_serves_a_route() {
 
 {
     wineboot -i
-    ln -sfn "$work/windows/Library/lib/jvm" "$drive/Program Files/jdk 17"
+    ln -sfn "$work/windows/Library/lib/jvm" "$drive/Program Files/jdk 25"
     ln -sfn "$work"/maven/apache-maven-* "$drive/maven"
     ln -sfn "$maven_files" "$profile/.m2"
     rm -rf "$drive/apps (x86)" "$profile"/{logs,namesrv,.rocketmq_data}

@@ -34,11 +34,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-          check-latest: true
+      - uses: ./.github/actions/java
       - run: .ci/package "$GITHUB_REF_NAME"
       - run: gh release upload --clobber "$GITHUB_REF_NAME" target/release/${{ matrix.files }}
         env:

@@ -12,19 +12,14 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: ./.github/actions/java
+      - uses: actions/setup-node@v5
         with:
-          distribution: temurin
-          java-version: ${{ matrix.java }}
-          cache: maven
+          node-version: 26
       # Provides promtool, without which the tests of the alerts are skipped.
       - run: sudo apt-get update && sudo apt-get install -y prometheus
       - run: .ci/check-scripts

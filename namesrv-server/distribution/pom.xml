@@ -185,7 +185,7 @@
       <properties>
         <runtime.directory>${project.build.directory}/runtime</runtime.directory>
         <!-- java.se and jdk.httpserver include what the agents of monitoring tools need. GBK is in jdk.charsets. -->
-        <runtime.modules>java.se,jdk.charsets,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.management,jdk.management.agent,jdk.management.jfr,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
+        <runtime.modules>java.se,jdk.charsets,jdk.httpserver,jdk.jcmd,jdk.management,jdk.management.agent,jdk.management.jfr,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs</runtime.modules>
       </properties>
       <build>
         <plugins>
@@ -226,7 +226,7 @@
                   <commandlineArgs>--add-modules ${runtime.modules} --strip-java-debug-attributes --no-header-files --no-man-pages --output "${runtime.directory}"</commandlineArgs>
                 </configuration>
               </execution>
-              <!-- Archives the classes of the JDK. On Java 17, mqnamesrv class-archive needs this archive as its base. -->
+              <!-- Archives the classes of the JDK, which shortens each start that does not use lib/namesrv.jsa. -->
               <execution>
                 <id>archive-runtime-classes</id>
                 <goals>

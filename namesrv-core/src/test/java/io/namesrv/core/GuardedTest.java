@@ -68,7 +68,7 @@ class GuardedTest {
         queriesStarted.countDown();
         try {
             return queriesStarted.await(10, TimeUnit.SECONDS);
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
             return false;
         }
     }

@@ -93,7 +93,7 @@ public final class BufferQuota {
         for (Account account : accounts) {
             if (!account.connection.isOpen()) {
                 excess -= account.bytes; // released soon
-            } else if (account.bytes > 0 || account.connection == requester) {
+            } else if (account.bytes > 0 || account.connection.equals(requester)) {
                 candidates.add(new Usage(account.connection, account.bytes));
             }
         }
@@ -102,7 +102,7 @@ public final class BufferQuota {
         for (int i = 0; excess > 0 && i < candidates.size(); i++) {
             Usage largest = candidates.get(i);
             excess -= largest.bytes;
-            if (largest.connection == requester) {
+            if (largest.connection.equals(requester)) {
                 accepted = false;
             } else {
                 disconnect(largest);

@@ -96,7 +96,7 @@ class RejectionPolicyTest {
         if (state == State.STOPPING) {
             executor.rejectQueued();
         }
-        RequestProcessor processor = (sender, ignored) -> {
+        RequestProcessor processor = (sender, _) -> {
             if (state == State.INTERNAL_FAILURE) {
                 throw new IllegalStateException("broken");
             }

@@ -201,6 +201,6 @@ final class TableQueries {
                 marked.put(entry.topic(), queue);
             }
         }
-        return marked;
+        return Collections.unmodifiableMap(marked);
     }
 }

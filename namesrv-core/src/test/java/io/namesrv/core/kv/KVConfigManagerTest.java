@@ -148,6 +148,7 @@ class KVConfigManagerTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality") // listeners recognize an unchanged namespace by its identity
     void listener_is_called_after_a_change_is_visible_and_before_it_is_acknowledged() {
         put("OTHER", "key", "value");
         writer.runAll();
@@ -221,7 +222,7 @@ class KVConfigManagerTest {
 
         assertThat(afterFirstDelete).contains(Map.of("b", "2"));
         assertThat(kvConfig.getKVListByNamespace("NS")).isEmpty();
-        assertThat(store.saved.get(store.saved.size() - 1)).isEmpty();
+        assertThat(store.saved.getLast()).isEmpty();
     }
 
     @Test
@@ -554,7 +555,7 @@ class KVConfigManagerTest {
             while (!tasks.isEmpty()) {
                 try {
                     tasks.removeFirst().run();
-                } catch (Error ignored) {
+                } catch (Error _) {
                     // a thread pool would only log it
                 }
             }

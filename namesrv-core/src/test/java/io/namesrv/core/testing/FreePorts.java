@@ -42,7 +42,7 @@ public final class FreePorts {
     private static boolean reserve(int port) {
         try {
             return RESERVATIONS.add(new DatagramSocket(port, InetAddress.getLoopbackAddress()));
-        } catch (SocketException ignored) {
+        } catch (SocketException _) {
             return false;
         }
     }
@@ -50,7 +50,7 @@ public final class FreePorts {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -139,8 +139,8 @@ final class NettyConnection implements Connection {
             for (Certificate certificate : tls.engine().getSession().getPeerCertificates()) {
                 chain.add(certificate.getEncoded());
             }
-            return chain;
-        } catch (SSLPeerUnverifiedException | CertificateEncodingException ignored) {
+            return List.copyOf(chain);
+        } catch (SSLPeerUnverifiedException | CertificateEncodingException _) {
             return List.of();
         }
     }

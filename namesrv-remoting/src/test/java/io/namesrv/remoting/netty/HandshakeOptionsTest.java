@@ -114,7 +114,7 @@ class HandshakeOptionsTest {
     private static boolean isClosed(Socket socket) throws IOException {
         try {
             return socket.getInputStream().read() < 0;
-        } catch (SocketException ignored) {
+        } catch (SocketException _) {
             return true;
         }
     }

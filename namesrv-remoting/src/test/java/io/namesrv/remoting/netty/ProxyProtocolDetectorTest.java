@@ -53,7 +53,7 @@ class ProxyProtocolDetectorTest {
 
     private static String clientAfterHeader(EmbeddedChannel channel, String header) {
         NettyConnection connection = ProxyHeaderFuzzTest.connection(channel);
-        channel.pipeline().addLast(new ProxyProtocolDetector(connection, ignored -> {}, Duration.ofSeconds(10)));
+        channel.pipeline().addLast(new ProxyProtocolDetector(connection, _ -> {}, Duration.ofSeconds(10)));
         channel.writeInbound(Unpooled.copiedBuffer("PROXY " + header + " 40122 9876\r\n", US_ASCII));
         channel.finishAndReleaseAll();
         return connection.remote();

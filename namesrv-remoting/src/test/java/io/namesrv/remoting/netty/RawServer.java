@@ -55,7 +55,7 @@ final class RawServer implements AutoCloseable {
                 sockets.add(socket);
                 start(() -> serve(socket));
             }
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // closed by the test
         }
     }
@@ -63,7 +63,7 @@ final class RawServer implements AutoCloseable {
     private void serve(Socket socket) {
         try (socket) {
             script.run(socket, new DataInputStream(socket.getInputStream()));
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // closed by the client or the test
         } catch (Exception e) {
             throw new IllegalStateException(e);

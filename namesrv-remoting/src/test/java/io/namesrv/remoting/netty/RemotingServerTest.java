@@ -482,7 +482,7 @@ class RemotingServerTest {
         try {
             server.connect().close();
             return true;
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }

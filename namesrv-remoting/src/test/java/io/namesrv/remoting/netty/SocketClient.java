@@ -71,9 +71,9 @@ final class SocketClient implements AutoCloseable {
     boolean isClosedByServer() throws IOException {
         try {
             return in.read() < 0;
-        } catch (SocketTimeoutException ignored) {
+        } catch (SocketTimeoutException _) {
             return false;
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return true;
         }
     }

@@ -38,7 +38,7 @@ class HeaderFuzzTest {
     private static Optional<RemotingCommand> read(SerializeType type, byte[] header) {
         try {
             return Optional.of(HeaderCodec.of(type, HeaderLimits.DEFAULT).decode(header, new byte[0]));
-        } catch (MalformedHeaderException ignored) {
+        } catch (MalformedHeaderException _) {
             return Optional.empty();
         }
     }

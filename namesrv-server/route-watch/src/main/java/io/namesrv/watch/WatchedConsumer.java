@@ -87,6 +87,7 @@ final class WatchedConsumer implements WatchedClient {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the client replaces the object when a route changes
     public boolean refresh(String topic) {
         MQClientInstance client = instance.get();
         Map<String, ?> table = client.getTopicRouteTable(); // the class of the routes depends on the release

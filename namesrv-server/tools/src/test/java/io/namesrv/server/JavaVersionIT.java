@@ -52,7 +52,7 @@ final class JavaVersionIT {
     }
 
     private static String rejection(Path java) {
-        return "runserver.sh: Java 17 or later is needed, but " + java
+        return "runserver.sh: Java 25 or later is needed, but " + java
                 + " is 1.8.0_472 (set JAVA_HOME, or use the archive that contains a Java runtime)\n";
     }
 

@@ -31,7 +31,7 @@ record ServerHealth(boolean healthy, long responseNanos, boolean probed, long pr
      */
     static final Comparator<ServerHealth> ORDER = Comparator.comparing((ServerHealth health) -> !health.healthy)
             .thenComparing(health -> health.responseNanos == UNMEASURED)
-            .thenComparing(health -> health.responseNanos)
+            .thenComparingLong(health -> health.responseNanos)
             .thenComparing((one, other) -> one.healthy ? 0 : Long.signum(one.probedAt - other.probedAt));
 
     /** Returns the new health after the server responded within the time {@code took}. */

@@ -97,7 +97,7 @@ public final class Quarantine {
                 }
             }
         }
-        entries.sort(Comparator.comparing(Entry::time).thenComparing(Entry::number));
+        entries.sort(Comparator.comparing(Entry::time).thenComparingInt(Entry::number));
         return entries;
     }
 

@@ -43,20 +43,6 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
     /** The line that follows the message about an invalid argument. */
     public static final String HELP_HINT = "see mqnamesrv --help";
 
-    private static final String USAGE = """
-            usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]
-                   mqnamesrv COMMAND [--help]
-            Without a command, mqnamesrv starts the name server. To stop it, run:
-              %s
-            %s
-            Options of the name server:
-              -c, --configFile FILE    properties file with settings
-              -n, --namesrvAddr ADDR   no effect; all RocketMQ tools accept it
-              -p, --printConfigItem    print all settings with their sources and exit
-              -h, --help, help         print this help and exit
-              -V, --version, version   print the version and exit
-            """;
-
     /**
      * An option whose dashes were replaced by typographic ones, as word processors and web pages do. In some locales,
      * the JVM replaces such a dash by other characters.
@@ -90,7 +76,19 @@ public record CommandLineArguments(Action action, Optional<Path> configFile, Lis
                     .forEach(
                             command -> commands.append("  %-15s%s\n".formatted(command.word(), command.description())));
         }
-        return USAGE.formatted(stopCommand(), commands);
+        return """
+                usage: mqnamesrv [-c FILE] [-n ADDR] [-p] [-h] [-V]
+                       mqnamesrv COMMAND [--help]
+                Without a command, mqnamesrv starts the name server. To stop it, run:
+                  %s
+                %s
+                Options of the name server:
+                  -c, --configFile FILE    properties file with settings
+                  -n, --namesrvAddr ADDR   no effect; all RocketMQ tools accept it
+                  -p, --printConfigItem    print all settings with their sources and exit
+                  -h, --help, help         print this help and exit
+                  -V, --version, version   print the version and exit
+                """.formatted(stopCommand(), commands);
     }
 
     /** Returns the command that stops the server. The PATH usually has no {@code mqshutdown}, or that of RocketMQ. */

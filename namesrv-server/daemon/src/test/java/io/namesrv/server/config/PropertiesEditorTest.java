@@ -78,7 +78,7 @@ class PropertiesEditorTest {
             Map<String, String> previous;
             try {
                 previous = PropertiesEditor.parse(text);
-            } catch (BadContentException ignored) {
+            } catch (BadContentException _) {
                 continue;
             }
             Map<String, String> changes = randomValues(random);

@@ -32,7 +32,7 @@ class PropertiesFileFuzzTest {
     private static Optional<PropertiesFile> read(byte[] bytes) {
         try {
             return Optional.of(PropertiesFile.parse(bytes));
-        } catch (BadContentException ignored) {
+        } catch (BadContentException _) {
             return Optional.empty();
         }
     }

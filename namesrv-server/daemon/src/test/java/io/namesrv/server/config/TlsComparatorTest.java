@@ -221,7 +221,7 @@ final class TlsComparatorTest {
             try (Socket client = server.accept()) {
                 client.getOutputStream().write(0);
                 client.getInputStream().readAllBytes();
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // The server has rejected a client, or the test has closed the server.
             }
         }

@@ -213,7 +213,7 @@ class AtomicFileFaultTest {
         try {
             new AtomicFile(crashing).write(bytes("good new"));
             return false;
-        } catch (Crash ignored) {
+        } catch (Crash _) {
             return true;
         }
     }

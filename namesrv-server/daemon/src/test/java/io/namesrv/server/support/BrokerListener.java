@@ -30,7 +30,7 @@ public final class BrokerListener implements AutoCloseable {
                 while (true) {
                     receivedFrames.add(Frame.read(input));
                 }
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // The connection was closed. Accept the next one, unless the listener is closed too.
             }
         }

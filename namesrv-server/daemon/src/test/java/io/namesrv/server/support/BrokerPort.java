@@ -56,7 +56,7 @@ public final class BrokerPort implements AutoCloseable {
                 bytes.addAndGet(socket.getInputStream().readAllBytes().length);
                 awaitRunning();
                 probes.incrementAndGet();
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // the caller has given up, or the port is closed
             } catch (InterruptedException e) {
                 return;

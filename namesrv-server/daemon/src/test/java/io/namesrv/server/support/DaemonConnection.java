@@ -147,7 +147,7 @@ public final class DaemonConnection implements AutoCloseable {
         while (true) {
             try {
                 replies.add(nextReply());
-            } catch (EOFException | SocketException ignored) {
+            } catch (EOFException | SocketException _) {
                 return replies;
             }
         }
@@ -175,7 +175,7 @@ public final class DaemonConnection implements AutoCloseable {
     public boolean isClosedByServer() throws IOException {
         try {
             return input.read() < 0;
-        } catch (SocketException ignored) {
+        } catch (SocketException _) {
             return true;
         }
     }

@@ -92,7 +92,7 @@ public final class DaemonProcess implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
-                // The same options as in bin/runserver.sh. Without them, JDK 24 and later print warnings.
+                // The same options as in bin/runserver.sh. Without them, the JVM prints warnings.
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",

@@ -60,12 +60,12 @@ public final class Http {
             socket.setSoTimeout((int) TIMEOUT.toMillis());
             try {
                 socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
-            } catch (SocketException ignored) {
+            } catch (SocketException _) {
                 // the response has arrived before the reset
             }
             try {
                 socket.getInputStream().transferTo(received);
-            } catch (SocketException ignored) {
+            } catch (SocketException _) {
                 // the reset follows the response
             }
         }

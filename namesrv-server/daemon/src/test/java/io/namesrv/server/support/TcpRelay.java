@@ -119,7 +119,7 @@ public final class TcpRelay implements AfterEachCallback, AutoCloseable {
         while (!listener.isClosed()) {
             try {
                 forward(listener.accept());
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // the relay is closed
             }
         }
@@ -155,7 +155,7 @@ public final class TcpRelay implements AfterEachCallback, AutoCloseable {
                 }
             }
             release.join();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // one side has closed its connection
         }
     }
@@ -169,7 +169,7 @@ public final class TcpRelay implements AfterEachCallback, AutoCloseable {
     private static void closeQuietly(Closeable socket) {
         try {
             socket.close();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // nothing left to release
         }
     }

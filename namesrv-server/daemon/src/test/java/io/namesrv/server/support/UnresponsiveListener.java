@@ -28,9 +28,9 @@ public final class UnresponsiveListener implements AutoCloseable {
             queued.add(socket);
             try {
                 socket.connect(server.getLocalSocketAddress(), CONNECT_TIMEOUT_MILLIS);
-            } catch (SocketTimeoutException ignored) {
+            } catch (SocketTimeoutException _) {
                 return;
-            } catch (SocketException ignored) {
+            } catch (SocketException _) {
                 break; // some systems reject the attempt instead
             }
         }

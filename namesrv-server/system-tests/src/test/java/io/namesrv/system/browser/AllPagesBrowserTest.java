@@ -33,7 +33,7 @@ class AllPagesBrowserTest {
     private static final int PEER_PORT = FreePorts.forServer();
 
     /** The address of a page, and the text with which it shows {@link #change}. */
-    private record Example(String address, String changed) {}
+    record Example(String address, String changed) {}
 
     private static final List<Example> EXAMPLES = List.of(
             new Example("#/", "b{number}"),

@@ -36,7 +36,7 @@ class HostileNamesBrowserTest {
     final Browser browser = new Browser(PORT);
 
     /** A name, and the text that the console shows for it. */
-    private record Name(String name, String shown) {
+    record Name(String name, String shown) {
         Name(String name) {
             this(name, name);
         }

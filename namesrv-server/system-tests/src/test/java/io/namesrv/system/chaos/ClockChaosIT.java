@@ -88,7 +88,7 @@ final class ClockChaosIT {
     /** Returns the time of the last log line, in the server's own clock. The last line is the eviction. */
     private Instant lastLogTime() throws IOException {
         List<String> lines = Files.readAllLines(home.resolve("logs/rocketmqlogs/namesrv.log"));
-        String time = lines.get(lines.size() - 1).substring(0, "2026-01-01 00:00:00.000+00:00".length());
+        String time = lines.getLast().substring(0, "2026-01-01 00:00:00.000+00:00".length());
         return OffsetDateTime.parse(time, LOG_TIME).toInstant();
     }
 }

@@ -76,7 +76,7 @@ final class DescriptorsChaosIT {
     private static boolean isServed(int port) {
         try (DaemonConnection peer = new DaemonConnection(port)) {
             return peer.request(Request.of(GET_BROKER_CLUSTER_INFO)).code() == 0;
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }

@@ -147,7 +147,7 @@ final class KillChaosIT {
                     assertThat(peer.request(key.with("value", lastRequested))).isEqualTo(Reply.SUCCESS);
                     lastAcknowledged = lastRequested;
                 }
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // The server was killed. The last write may have taken effect or not.
             } catch (Throwable e) {
                 failure = Optional.of(e);

@@ -66,7 +66,7 @@ final class LongRunChaosIT {
             while (System.nanoTime() - start < Duration.ofMinutes(minutes).toNanos()) {
                 round(port, steady, new Random(resident.size()));
                 resident.add(daemon.residentBytes() >> 20);
-                System.out.printf("round %d: resident %d MiB%n", resident.size(), resident.get(resident.size() - 1));
+                System.out.printf("round %d: resident %d MiB%n", resident.size(), resident.getLast());
             }
             assertThat(failures).isEmpty();
             daemon.terminate();
@@ -94,7 +94,7 @@ final class LongRunChaosIT {
                         for (MisbehavingPeers misbehavior : MisbehavingPeers.values()) {
                             try {
                                 misbehavior.run(port, random);
-                            } catch (IOException ignored) {
+                            } catch (IOException _) {
                                 // expected: the server closed the connection
                             } catch (Throwable e) {
                                 failures.add(e);

@@ -129,7 +129,7 @@ enum MisbehavingPeers {
                                             ? GET_ALL_TOPIC_LIST_FROM_NAMESERVER
                                             : GET_BROKER_CLUSTER_INFO)));
                 }
-                peers.get(peers.size() - 1).isClosedByServer(); // waits for the first byte of a response
+                peers.getLast().isClosedByServer(); // waits for the first byte of a response
             } finally {
                 closeAll(peers);
             }

@@ -163,7 +163,7 @@ final class OverloadChaosIT {
                     () -> {
                         try {
                             task.run();
-                        } catch (IOException ignored) {
+                        } catch (IOException _) {
                             // Closed at the end of the flood.
                         }
                     },

@@ -130,7 +130,7 @@ final class SmallMemoryChaosIT {
                     while (!stopped) {
                         try {
                             task.run();
-                        } catch (IOException ignored) {
+                        } catch (IOException _) {
                             // Expected during the attack.
                         } catch (Throwable e) {
                             failures.add(e);
@@ -148,7 +148,7 @@ final class SmallMemoryChaosIT {
                 DaemonConnection peer = new DaemonConnection(socket)) {
             socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
             return peer.request(TestBroker.numbered(1).heartbeat()).code() == 0;
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -163,7 +163,7 @@ final class SmallMemoryChaosIT {
                     && peer.request(Request.of(GET_ROUTEINFO_BY_TOPIC).with("topic", "topic-7"))
                                     .code()
                             == 0;
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }

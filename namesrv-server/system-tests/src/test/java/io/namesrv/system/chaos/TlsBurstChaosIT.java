@@ -145,7 +145,7 @@ final class TlsBurstChaosIT {
     private static void heartbeat(TestBroker broker, Socket socket) {
         try {
             socket.getOutputStream().write(broker.heartbeat().oneway().frame());
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             // the server has evicted the broker, which the routes show
         }
     }

@@ -105,7 +105,7 @@ final class ConsumerOffsetsFieldTest {
     private static boolean contains(Path file, String text) {
         try {
             return Files.readString(file).contains(text);
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false; // not written yet
         }
     }

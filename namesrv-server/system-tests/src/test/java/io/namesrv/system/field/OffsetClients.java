@@ -49,7 +49,7 @@ final class OffsetClients {
     /** Returns the latest process of a group. */
     ChildProcess process(String group) {
         List<ChildProcess> runs = Objects.requireNonNull(runsByGroup.get(group));
-        return runs.get(runs.size() - 1);
+        return runs.getLast();
     }
 
     /** Waits until a group has used this number of queues, in all topics together. */

@@ -126,8 +126,7 @@ final class SilentBrokerFieldTest {
             for (String producer : RoutedCluster.PRODUCERS) {
                 List<Observation> failed = clients.observations("failed " + server + "-" + producer, start)
                         .toList();
-                long last =
-                        failed.isEmpty() ? start : failed.get(failed.size() - 1).millis();
+                long last = failed.isEmpty() ? start : failed.getLast().millis();
                 report.add(String.format(
                         Locale.ROOT,
                         "| %s: %s, %s | %d failed, last after %.1f s |",

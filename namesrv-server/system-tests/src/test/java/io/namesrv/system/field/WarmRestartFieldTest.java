@@ -112,7 +112,7 @@ final class WarmRestartFieldTest {
         try (Stream<String> lines = Files.lines(changes)) {
             return lines.anyMatch(line -> line.contains('"' + Clusters.TOPIC + '"')
                     && line.contains("\"brokerName\":\"" + broker.name() + '"'));
-        } catch (NoSuchFileException ignored) {
+        } catch (NoSuchFileException _) {
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -176,7 +176,7 @@ final class WarmRestartFieldTest {
                     (code == 0 ? withRoute : withoutRoute).incrementAndGet();
                     longestNanos = Math.max(longestNanos, System.nanoTime() - last);
                     last = System.nanoTime();
-                } catch (IOException ignored) {
+                } catch (IOException _) {
                     failed.incrementAndGet();
                     disconnect();
                 }

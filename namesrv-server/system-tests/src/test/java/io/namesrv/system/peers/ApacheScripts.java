@@ -10,15 +10,6 @@ import java.nio.file.Path;
  * release and stop only processes that they started.
  */
 public final class ApacheScripts {
-    private static final String SERVER = """
-            #!/bin/sh
-            echo $$ >"%s"
-            exec %s "$@"
-            """;
-    private static final String SHUTDOWN = """
-            #!/bin/sh
-            kill "$(cat "%s/$1.pid")"
-            """;
 
     private ApacheScripts() {}
 
@@ -30,16 +21,22 @@ public final class ApacheScripts {
         writeStartScript(bin, "namesrv", programs, home, "org.apache.rocketmq.namesrv.NamesrvStartup");
         writeStartScript(bin, "controller", programs, home, "org.apache.rocketmq.controller.ControllerStartup");
         writeStartScript(bin, "admin", programs, home, ApachePeers.MQADMIN);
-        Files.writeString(bin.resolve("mqshutdown"), SHUTDOWN.formatted(bin), StandardCharsets.UTF_8);
+        String shutdown = """
+                #!/bin/sh
+                kill "$(cat "%s/$1.pid")"
+                """.formatted(bin);
+        Files.writeString(bin.resolve("mqshutdown"), shutdown, StandardCharsets.UTF_8);
     }
 
     private static void writeStartScript(Path bin, String name, ApachePeers programs, String home, String mainClass)
             throws IOException {
         String command = String.join(
                 " ", programs.withJvmOptions("$JAVA_OPT").command(programs.createHome(home), "-Xmx256m", mainClass));
-        Files.writeString(
-                bin.resolve("mq" + name),
-                SERVER.formatted(bin.resolve(name + ".pid"), command),
-                StandardCharsets.UTF_8);
+        String script = """
+                #!/bin/sh
+                echo $$ >"%s"
+                exec %s "$@"
+                """.formatted(bin.resolve(name + ".pid"), command);
+        Files.writeString(bin.resolve("mq" + name), script, StandardCharsets.UTF_8);
     }
 }

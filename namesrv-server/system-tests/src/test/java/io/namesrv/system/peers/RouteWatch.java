@@ -113,7 +113,7 @@ public final class RouteWatch implements AutoCloseable {
                 connections.incrementAndGet();
             }
             return Route.of(QUERY.send(connection));
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             disconnect();
             return Route.NO_RESPONSE;
         }

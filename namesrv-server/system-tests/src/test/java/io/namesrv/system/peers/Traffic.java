@@ -83,9 +83,7 @@ public final class Traffic implements AutoCloseable {
 
     private long progress(int group) {
         List<MatchResult> matches = PROGRESS.matcher(client.output()).results().toList();
-        return matches.isEmpty()
-                ? 0
-                : Long.parseLong(matches.get(matches.size() - 1).group(group));
+        return matches.isEmpty() ? 0 : Long.parseLong(matches.getLast().group(group));
     }
 
     /** Stops the producer, waits for the remaining messages and returns the result. */

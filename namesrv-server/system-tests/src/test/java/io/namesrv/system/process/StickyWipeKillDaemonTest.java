@@ -105,7 +105,7 @@ final class StickyWipeKillDaemonTest {
         Thread thread = new Thread(() -> {
             try {
                 task.run();
-            } catch (IOException ignored) {
+            } catch (IOException _) {
                 // The last request may or may not have been applied.
             } catch (Throwable e) {
                 failures.add(e);

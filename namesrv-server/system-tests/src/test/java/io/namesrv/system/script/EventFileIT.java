@@ -42,7 +42,7 @@ final class EventFileIT {
             first.terminate();
             assertThat(first.awaitExit().exitCode()).isZero();
         }
-        long lastSequence = events().get(events().size() - 1).getLongValue("seq");
+        long lastSequence = events().getLast().getLongValue("seq");
         try (DaemonProcess second = new Scripts(home).start("sh", "mqnamesrv")) {
             second.awaitStarted();
             second.terminate();

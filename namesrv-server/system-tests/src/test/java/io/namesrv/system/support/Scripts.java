@@ -118,7 +118,7 @@ public final class Scripts {
     public void assumeCommandWorks(String... command) throws InterruptedException {
         try {
             assumeTrue(run(command).exitCode() == 0, "command fails on this machine: " + String.join(" ", command));
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             assumeTrue(false, "command not found: " + command[0]);
         }
     }

@@ -43,10 +43,10 @@ public final class BrokerEndpoints {
     private static final int TOPIC_EVENTS_MAX = 10;
 
     private static final Map<String, Comparator<BrokerLiveInfo>> ORDERS = Map.of(
-            "name", Comparator.comparing(BrokerLiveInfo::brokerName).thenComparing(BrokerLiveInfo::brokerId),
+            "name", Comparator.comparing(BrokerLiveInfo::brokerName).thenComparingLong(BrokerLiveInfo::brokerId),
             "addr", Comparator.comparing(BrokerLiveInfo::brokerAddr),
             "state", Comparator.comparing(BrokerLiveInfo::state),
-            "lastSeen", Comparator.comparing(BrokerLiveInfo::lastSeen));
+            "lastSeen", Comparator.comparingLong(BrokerLiveInfo::lastSeen));
 
     /** A cluster. {@code states} has the number of brokers in each state that occurs. */
     public record Cluster(String name, int groups, int brokers, int topics, Map<String, Integer> states) {}
@@ -128,7 +128,7 @@ public final class BrokerEndpoints {
                 .filter(name -> filter.matches(Stream.of(name)))
                 .toList();
         Map<String, Comparator<String>> orders = Map.of(
-                "name", Comparator.naturalOrder(), "topics", Comparator.comparing(copy.topicCounts()::ofCluster));
+                "name", Comparator.naturalOrder(), "topics", Comparator.comparingInt(copy.topicCounts()::ofCluster));
         return AdminResponse.json(Pagination.page(
                 request, Pagination.sorted(request, names, orders), name -> summarize(copy, name), "q"));
     }

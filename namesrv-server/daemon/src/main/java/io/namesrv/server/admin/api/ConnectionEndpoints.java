@@ -30,12 +30,12 @@ public final class ConnectionEndpoints {
     private static final int GROUPS_MAX = 50;
 
     private static final Map<String, Comparator<ConnectionStats>> ORDERS = Map.of(
-            "id", Comparator.comparing(ConnectionStats::id),
-            "idleMs", Comparator.comparing(ConnectionStats::idleMillis),
-            "requests", Comparator.comparing(stats -> stats.traffic().requests()),
-            "bytesIn", Comparator.comparing(stats -> stats.traffic().bytesIn()),
-            "bytesOut", Comparator.comparing(stats -> stats.traffic().bytesOut()),
-            "pendingBytes", Comparator.comparing(stats -> stats.traffic().pendingBytes()));
+            "id", Comparator.comparingLong(ConnectionStats::id),
+            "idleMs", Comparator.comparingLong(ConnectionStats::idleMillis),
+            "requests", Comparator.comparingLong(stats -> stats.traffic().requests()),
+            "bytesIn", Comparator.comparingLong(stats -> stats.traffic().bytesIn()),
+            "bytesOut", Comparator.comparingLong(stats -> stats.traffic().bytesOut()),
+            "pendingBytes", Comparator.comparingLong(stats -> stats.traffic().pendingBytes()));
 
     private static final List<String> KINDS = Stream.of(PeerType.values())
             .map(ConnectionStatsCache::label)

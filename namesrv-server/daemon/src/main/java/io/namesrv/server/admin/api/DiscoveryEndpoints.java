@@ -67,7 +67,7 @@ public final class DiscoveryEndpoints {
         int offset = request.number("portOffset", 0, -PORT_MAX, PORT_MAX);
         List<TargetGroup> groups = new ArrayList<>();
         List<BrokerLiveInfo> brokers = new ArrayList<>(routes.brokers());
-        brokers.sort(Comparator.comparing(BrokerLiveInfo::brokerName).thenComparing(BrokerLiveInfo::brokerId));
+        brokers.sort(Comparator.comparing(BrokerLiveInfo::brokerName).thenComparingLong(BrokerLiveInfo::brokerId));
         for (BrokerLiveInfo broker : brokers) {
             HostPort.parse(broker.brokerAddr())
                     .flatMap(address -> target(

@@ -40,7 +40,7 @@ public record RouteTableCopy(
         return brokers.stream()
                 .sorted(Comparator.comparing(BrokerLiveInfo::clusterName)
                         .thenComparing(BrokerLiveInfo::brokerName)
-                        .thenComparing(BrokerLiveInfo::brokerId))
+                        .thenComparingLong(BrokerLiveInfo::brokerId))
                 .toList();
     }
 

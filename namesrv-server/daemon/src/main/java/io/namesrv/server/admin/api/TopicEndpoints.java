@@ -48,8 +48,8 @@ public final class TopicEndpoints {
 
     private static final Map<String, Comparator<TopicListItem>> ORDERS = Map.of(
             "topic", TopicListItem.BY_NAME,
-            "brokers", Comparator.comparing(topic -> topic.state().queues().size()),
-            "changedAt", Comparator.comparing(topic -> topic.state().version()));
+            "brokers", Comparator.comparingInt(topic -> topic.state().queues().size()),
+            "changedAt", Comparator.comparingLong(topic -> topic.state().version()));
 
     /** A topic in the list. {@code brokers} is the number of its broker groups. */
     public record Summary(

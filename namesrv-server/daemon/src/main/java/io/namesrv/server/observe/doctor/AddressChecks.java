@@ -102,7 +102,7 @@ final class AddressChecks {
                                 broker.brokerAddr())));
             }
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     private static Finding withCommands(Finding finding, Repair repair) {
@@ -165,7 +165,7 @@ final class AddressChecks {
                 }
             });
         }
-        return findings;
+        return List.copyOf(findings);
     }
 
     /** Returns the source address of each connection from another machine, by connection ID. */
@@ -213,7 +213,7 @@ final class AddressChecks {
         for (AddressView view : views.all()) {
             List<String> warnings = AddressViewsFile.warnings(file.get(), List.of(view));
             if (!warnings.isEmpty()) {
-                Phrase cause = Phrase.of("The view {} has a mistake: {}.", view.name(), warnings.get(0));
+                Phrase cause = Phrase.of("The view {} has a mistake: {}.", view.name(), warnings.getFirst());
                 findings.add(new Finding(
                         view.name(),
                         warnings.size() == 1

@@ -49,7 +49,7 @@ final class BrokerWithoutTopicsCheck {
             List<BitSet> models = sharesByGroup.values().stream()
                     .filter(shares -> !seen.add(shares))
                     .distinct()
-                    .sorted(Comparator.comparing(BitSet::cardinality).reversed())
+                    .sorted(Comparator.comparingInt(BitSet::cardinality).reversed())
                     .toList();
             for (String group : cluster.groups().keySet()) {
                 BitSet own = sharesByGroup.getOrDefault(group, new BitSet());

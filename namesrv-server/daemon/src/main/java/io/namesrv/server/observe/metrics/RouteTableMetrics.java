@@ -55,7 +55,7 @@ public final class RouteTableMetrics {
                         .filter(broker -> !broker.isProvisional())
                         .sorted(Comparator.comparing(BrokerLiveInfo::clusterName)
                                 .thenComparing(BrokerLiveInfo::brokerName)
-                                .thenComparing(BrokerLiveInfo::brokerId))
+                                .thenComparingLong(BrokerLiveInfo::brokerId))
                         .limit(BROKER_SERIES_MAX)
                         .collect(Collectors.toMap(
                                 broker -> List.of(

@@ -105,7 +105,7 @@ final class KVComparator {
                 differences.add(Difference.of(DifferenceKind.KV, namespace + "/" + key, values));
             }
         }
-        return differences;
+        return List.copyOf(differences);
     }
 
     private static Phrase describeSize(int keys) {

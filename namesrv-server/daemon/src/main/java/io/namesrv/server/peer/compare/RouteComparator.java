@@ -86,7 +86,7 @@ final class RouteComparator {
             differences.add(Difference.of(
                     DifferenceKind.TOPIC_LIST, Phrase.of("topics without a difference in their routes"), values));
         }
-        return differences;
+        return Collections.unmodifiableSet(differences);
     }
 
     @SuppressWarnings("ReferenceEquality") // RouteParseCache returns the same object for equal bytes

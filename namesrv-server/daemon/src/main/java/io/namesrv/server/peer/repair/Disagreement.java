@@ -45,7 +45,8 @@ public record Disagreement(QualifiedKey key, List<Version> versions) {
                 .map(Version::value)
                 .filter(value -> value.isPresent() || key.isDrain())
                 .toList();
-        Comparator<Optional<String>> byFrequency = Comparator.comparing(value -> Collections.frequency(values, value));
+        Comparator<Optional<String>> byFrequency =
+                Comparator.comparingInt(value -> Collections.frequency(values, value));
         return latest().map(Version::value)
                 .orElseGet(() -> Collections.max(values, byFrequency.thenComparing(Optional::isPresent)));
     }

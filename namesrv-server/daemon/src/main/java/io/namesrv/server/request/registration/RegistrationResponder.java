@@ -230,6 +230,7 @@ public final class RegistrationResponder {
      * Encodes the order configurations of all topics as JSON. The last result is cached, because the configurations
      * rarely change and many responses contain them.
      */
+    @SuppressWarnings("ReferenceEquality") // each change creates a new table
     private byte[] encode(Map<String, String> table) {
         EncodedTable cached = orderTopicConf;
         if (cached.table != table) {

@@ -46,6 +46,7 @@ public final class KVConfigRouteListener implements KVConfigManager.Listener {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // an unchanged namespace is the same object
     public void changed(Map<String, Map<String, String>> before, Map<String, Map<String, String>> after) {
         Map<String, String> previous = before.getOrDefault(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, Map.of());
         Map<String, String> current = after.getOrDefault(KVConfigManager.NAMESPACE_WRITE_PERM_WIPED, Map.of());
@@ -58,6 +59,7 @@ public final class KVConfigRouteListener implements KVConfigManager.Listener {
     }
 
     /** Gives new route versions to the topics whose order configuration has changed. */
+    @SuppressWarnings("ReferenceEquality") // an unchanged namespace is the same object
     private void updateOrderTopics(Map<String, String> previous, Map<String, String> current) {
         if (current != previous) {
             Set<String> topics = new HashSet<>(previous.keySet());

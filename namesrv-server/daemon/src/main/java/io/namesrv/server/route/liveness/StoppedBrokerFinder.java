@@ -58,7 +58,7 @@ public final class StoppedBrokerFinder {
                 stopped.add(broker);
             }
         }
-        return stopped;
+        return List.copyOf(stopped);
     }
 
     /**

@@ -108,7 +108,7 @@ class AdminHttpServerTest {
             for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 text.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
             }
-        } catch (SocketException ignored) {
+        } catch (SocketException _) {
             // the connection ended with a reset
         }
         return text.toString();

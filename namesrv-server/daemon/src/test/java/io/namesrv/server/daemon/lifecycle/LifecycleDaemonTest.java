@@ -59,7 +59,7 @@ final class LifecycleDaemonTest {
             // requests.
             do {
                 replies.add(peer.nextReply());
-            } while (replies.get(replies.size() - 1).code() != 17);
+            } while (replies.getLast().code() != 17);
 
             daemon.stop();
             replies.addAll(peer.remainingReplies());
@@ -165,7 +165,7 @@ final class LifecycleDaemonTest {
         Set<String> names = new TreeSet<>();
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             if (thread.getName().startsWith("namesrv-")) {
-                names.add(thread.getName() + " " + thread.getId());
+                names.add(thread.getName() + " " + thread.threadId());
             }
         }
         return Collections.unmodifiableSet(names);

@@ -344,7 +344,7 @@ class EventsDaemonTest {
         assertThat(first.getIntValue("total")).isEqualTo(all.size());
         assertThat(second.getJSONArray("items")).hasSize(all.size() - 2);
         assertThat(second.get("next")).isNull();
-        assertThat(newest.getJSONArray("items").getJSONObject(0)).isEqualTo(all.get(all.size() - 1));
+        assertThat(newest.getJSONArray("items").getJSONObject(0)).isEqualTo(all.getLast());
         assertThat(secondNewest.getJSONArray("items").getJSONObject(0)).isEqualTo(all.get(all.size() - 2));
         assertThat(events("&since=" + all.get(0).getLongValue("seq"))).hasSize(all.size() - 1);
         assertThat(http.get("/api/v1/events?kind=nonsense").statusCode()).isEqualTo(400);

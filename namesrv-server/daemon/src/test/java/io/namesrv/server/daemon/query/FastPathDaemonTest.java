@@ -112,7 +112,7 @@ final class FastPathDaemonTest {
             Thread sender = new Thread(() -> {
                 try {
                     notReading.sendAll(burst);
-                } catch (IOException ignored) {
+                } catch (IOException _) {
                     // The server stopped reading, so the rest cannot be sent before the reset.
                 }
             });

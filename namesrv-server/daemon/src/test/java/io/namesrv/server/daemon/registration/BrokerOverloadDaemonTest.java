@@ -50,7 +50,7 @@ final class BrokerOverloadDaemonTest {
 
     private DaemonConnection connect() throws IOException {
         connections.add(daemon.connect());
-        return connections.get(connections.size() - 1);
+        return connections.getLast();
     }
 
     private DaemonConnection registered(TestBroker broker) throws IOException {

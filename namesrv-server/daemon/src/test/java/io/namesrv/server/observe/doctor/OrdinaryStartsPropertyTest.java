@@ -119,7 +119,7 @@ final class OrdinaryStartsPropertyTest {
         for (int group = 1; group <= 3; group++) {
             for (long id = 0; id <= random.nextInt(2); id++) {
                 members.add(new Member(group, id, random.nextBoolean()));
-                members.get(members.size() - 1).start(true);
+                members.getLast().start(true);
             }
         }
         for (Server server : servers) {

@@ -61,7 +61,7 @@ class OutageSummarizerTest {
     private static final String EVERYWHERE = "Brokers are down everywhere, and not only for this name server.";
 
     /** The failure of the brokers whose addresses match a pattern. */
-    private record Loss(String addresses, Kind kind, int minute, Evidence evidence) {
+    record Loss(String addresses, Kind kind, int minute, Evidence evidence) {
         Loss(String addresses, Kind kind, int minute) {
             this(addresses, kind, minute, Evidence.DOWN);
         }

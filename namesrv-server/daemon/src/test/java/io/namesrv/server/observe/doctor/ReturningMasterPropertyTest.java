@@ -102,7 +102,7 @@ final class ReturningMasterPropertyTest extends ProblemsFixture {
         }
 
         Optional<Member> first() {
-            return members.stream().filter(member -> member.running).min(Comparator.comparing(member -> member.id));
+            return members.stream().filter(member -> member.running).min(Comparator.comparingLong(member -> member.id));
         }
 
         Optional<Member> master() {

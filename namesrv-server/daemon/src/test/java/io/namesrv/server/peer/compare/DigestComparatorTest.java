@@ -161,7 +161,8 @@ final class DigestComparatorTest {
         Topic own = master.topics().get(0);
         Topic shared = master.topics().get(1);
         TestBroker next = master.counter(++counter);
-        String mapping = "{\"topic\":\"%s\",\"bname\":\"%s\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}";
+        String mapping = "{\"topic\":\"%s\",\"bname\":\"%s\",\"totalQueues\":1,\"currIdMap\":{\"0\":0}}"
+                .formatted(own.name(), master.name());
         Request put = Request.of(RequestCode.PUT_KV_CONFIG).with("value", master.name() + ":4");
         return List.of(
                 next.register(),
@@ -172,7 +173,7 @@ final class DigestComparatorTest {
                         .register(),
                 next.with("__ZONE_NAME", "z" + random.nextInt(2)).register(),
                 next.filterServers("10.0.0.9:1").register(),
-                next.queueMapping(mapping.formatted(own.name(), master.name())).register(),
+                next.queueMapping(mapping).register(),
                 next.addr(master.addr().replace(":10911", ":30911")).register(),
                 master.unregister(),
                 Request.of(RequestCode.DELETE_TOPIC_IN_NAMESRV).with("topic", own.name()),

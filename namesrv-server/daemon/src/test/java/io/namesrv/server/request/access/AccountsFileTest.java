@@ -136,7 +136,7 @@ class AccountsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "GBK"})
-    void file_is_read_in_any_common_character_set(String charset) throws IOException {
+    void file_is_read_in_any_common_character_set(Charset charset) throws IOException {
         byte[] content =
                 "accounts:\n- {accessKey: \u8fd0\u7ef4\u4eba\u5458, secretKey: \u5bc6\u7801\u5bc6\u7801\u5bc6\u7801\u5bc6\u7801}\n"
                         .getBytes(charset);

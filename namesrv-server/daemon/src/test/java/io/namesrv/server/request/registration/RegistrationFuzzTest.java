@@ -41,7 +41,7 @@ class RegistrationFuzzTest {
     private static Optional<Body> tryParse(Supplier<Body> parser) {
         try {
             return Optional.of(parser.get());
-        } catch (JsonFormatException ignored) {
+        } catch (JsonFormatException _) {
             return Optional.empty();
         }
     }

@@ -23,7 +23,7 @@ class KVConfigFuzzTest {
     private static Optional<Map<String, Map<String, String>>> read(byte[] bytes) {
         try {
             return Optional.of(KVConfigJson.parse(bytes, StandardCharsets.ISO_8859_1));
-        } catch (BadContentException ignored) {
+        } catch (BadContentException _) {
             return Optional.empty();
         }
     }

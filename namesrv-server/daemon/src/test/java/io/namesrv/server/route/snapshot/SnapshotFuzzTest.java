@@ -82,7 +82,7 @@ class SnapshotFuzzTest {
         try (InputStream input = new ByteArrayInputStream(file)) {
             SnapshotFile.read(input, file.length, SnapshotFile.header(input), builder);
             return Optional.of(builder);
-        } catch (BadContentException ignored) {
+        } catch (BadContentException _) {
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

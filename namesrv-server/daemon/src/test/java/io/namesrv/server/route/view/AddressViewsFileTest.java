@@ -130,8 +130,8 @@ final class AddressViewsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "GBK"})
-    void file_from_a_windows_editor_is_read(String charset) throws IOException {
-        String text = (charset.equals("GBK") ? "" : "\uFEFF") + VIEW + "  brokers: # 办公室\n    b1: mq:1  \n";
+    void file_from_a_windows_editor_is_read(Charset charset) throws IOException {
+        String text = (charset.name().equals("GBK") ? "" : "\uFEFF") + VIEW + "  brokers: # 办公室\n    b1: mq:1  \n";
 
         AddressView view = parse(text.replace("\n", "\r\n").getBytes(charset)).get(0);
 

@@ -58,7 +58,7 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
             throw new CliException(ExitCode.UNREACHABLE, describeDisabled(settings));
         }
         if (configFile == null) {
-            return clients;
+            return List.copyOf(clients);
         }
         ServerSelector server = ServerSelector.of(settings, ServerSelector.pathsOf(configFile));
         return clients.stream().map(client -> client.onlyFor(server)).toList();
@@ -78,7 +78,7 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
     private static Optional<String> readToken(NamesrvConfig settings) {
         try {
             return AdminService.token(settings);
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return Optional.empty(); // the server denies the request, and the command reports that
         }
     }

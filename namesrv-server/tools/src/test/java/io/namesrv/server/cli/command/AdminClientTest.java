@@ -36,7 +36,7 @@ class AdminClientTest {
                 socket.getOutputStream().write('x');
                 Thread.sleep(100);
             }
-        } catch (IOException | InterruptedException ignored) {
+        } catch (IOException | InterruptedException _) {
             // the client has disconnected
         }
     }

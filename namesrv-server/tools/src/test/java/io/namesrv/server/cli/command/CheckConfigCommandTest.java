@@ -164,7 +164,7 @@ final class CheckConfigCommandTest {
     private static boolean canBind(String address) {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(address))) {
             return socket.isBound();
-        } catch (IOException ignored) {
+        } catch (IOException _) {
             return false;
         }
     }

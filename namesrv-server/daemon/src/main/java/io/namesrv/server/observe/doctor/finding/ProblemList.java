@@ -76,7 +76,7 @@ public record ProblemList(
             }
         }
         List<String> severities = List.copyOf(counts.keySet());
-        items.sort(Comparator.comparing(problem -> severities.indexOf(problem.severity())));
+        items.sort(Comparator.comparingInt(problem -> severities.indexOf(problem.severity())));
         long unavailableTopics = report.checks().stream()
                 .mapToLong(CheckResult::unavailableTopics)
                 .sum();
