@@ -22,7 +22,7 @@
     <!-- @NullMarked causes a warning with release 8, so the package is named here. -->
     <nullaway.scope>AnnotatedPackages=io.namesrv</nullaway.scope>
     <!-- The jar runs with the client of the application. RouteWatchFieldTest covers the other releases. -->
-    <rocketmq.version>5.3.3</rocketmq.version>
+    <rocketmq.version>5.5.1</rocketmq.version>
   </properties>
 
   <dependencies>

@@ -81,6 +81,7 @@ public final class BufferQuota {
      * @param requester connection that needs more memory; it is never closed by this method
      * @return false if the requester is one of the connections to close
      */
+    @SuppressWarnings("ReferenceEquality") // each connection has one object
     private synchronized boolean shed(@Nullable Connection requester) {
         long before = heldBytes.get();
         if (before <= threshold.get()) {
@@ -93,7 +94,7 @@ public final class BufferQuota {
         for (Account account : accounts) {
             if (!account.connection.isOpen()) {
                 excess -= account.bytes; // released soon
-            } else if (account.bytes > 0 || account.connection.equals(requester)) {
+            } else if (account.bytes > 0 || account.connection == requester) {
                 candidates.add(new Usage(account.connection, account.bytes));
             }
         }
@@ -102,7 +103,7 @@ public final class BufferQuota {
         for (int i = 0; excess > 0 && i < candidates.size(); i++) {
             Usage largest = candidates.get(i);
             excess -= largest.bytes;
-            if (largest.connection.equals(requester)) {
+            if (largest.connection == requester) {
                 accepted = false;
             } else {
                 disconnect(largest);

@@ -70,14 +70,14 @@ final class PeerJars {
                 version, "fastjson", "pom.xml", List.of(), List.of("NamingStrategyClient.java", "PeerClient.java"));
     }
 
-    /** Returns the classes of the route watch. Like its jar, the watch is compiled against 5.3.3. */
+    /** Returns the classes of the route watch. Like its jar, the watch is compiled against the newest release. */
     private static synchronized Path routeWatchClasses() throws IOException, InterruptedException {
         if (!routeWatchCompiled) {
             Path sources = BuildPaths.home().resolve("namesrv-server/route-watch/src/main/java/io/namesrv/watch");
             try (Stream<Path> files = Files.list(sources)) {
                 compileClients(
                         files.map(Path::toString).toList(),
-                        classPath("5.3.3"),
+                        classPath(Clusters.NEWEST),
                         BuildPaths.peerCache().resolve("route-watch"));
             }
             routeWatchCompiled = true;
