@@ -144,7 +144,11 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         scanAfter(3_001);
 
         assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4));
-        assertThat(verdict("orders")).containsExactly(CAUSE, Advice.RESTORE_TOPICS.text(), REPAIR);
+        assertThat(verdict("orders"))
+                .containsExactly(
+                        CAUSE + " This is from before the start of this name server, and is not yet confirmed.",
+                        Advice.RESTORE_TOPICS.text(),
+                        REPAIR);
     }
 
     @Test
