@@ -184,8 +184,8 @@ final class LackingMasters {
         String topic = topics.getFirst(); // an order topic has its own placement
         boolean hasWriter = queues.stream().anyMatch(entry -> getsSends(topic, entry));
         boolean hasReader = queues.stream()
-                .anyMatch(entry ->
-                        diagnosis.isReadable(entry) && (!diagnosis.isLacking(entry) || getsSends(topic, entry)));
+                .anyMatch(entry -> diagnosis.isReadable(entry)
+                        && (!diagnosis.isLacking(entry) || (hasWriter && getsSends(topic, entry))));
         List<Lack> lacks = new ArrayList<>();
         for (TopicQueueEntry entry : queues) {
             if (isMarked(entry)) {
@@ -201,11 +201,12 @@ final class LackingMasters {
     private Effect effectOf(String topic, TopicQueueEntry entry, boolean hasWriter, boolean hasReader) {
         if (!diagnosis.isLacking(entry)
                 || inspection.states().permissionOf(entry.brokerName()) != GroupState.IN_SERVICE) {
-            return Effect.NONE; // the absence of the master, the drain or the broker's permission is the cause of any
-            // failure
-        } else if (inspection.sources().routes().topic(topic).isEmpty() && !autoCreators.isEmpty()) {
+            // The absence of the master, the drain or the broker's permission is the cause of any failure.
+            return Effect.NONE;
+        } else if (!autoCreators.isEmpty()
+                && inspection.sources().routes().topic(topic).isEmpty()) {
             return Effect.CREATION;
-        } else if (getsSends(topic, entry)) {
+        } else if (hasWriter && getsSends(topic, entry)) {
             return autoCreators.contains(entry.brokerName()) ? Effect.CREATION : Effect.FAILURE;
         }
         boolean needed = (!hasWriter && ClusterBalance.isActive(entry.declared()))

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ public final class GroupStates {
 
     private static final GroupQueues NO_QUEUES = new GroupQueues();
 
-    private final SortedMap<String, BrokerData> groups;
+    private final SequencedMap<String, BrokerData> groups;
     private final Set<String> stickyDrains;
     private final List<Outage> outages;
     private final Map<String, List<Outage>> outagesByGroup;
@@ -41,17 +43,23 @@ public final class GroupStates {
             Set<String> stickyDrains,
             List<Outage> outages,
             Map<String, GroupQueues> queues) {
-        this(groups, stickyDrains, outages, queues, Duration.ZERO);
+        // A diagnosis looks up the group of each queue, which is much faster in a hash table.
+        this(
+                Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups)),
+                stickyDrains,
+                outages,
+                queues,
+                Duration.ZERO);
     }
 
     private GroupStates(
-            SortedMap<String, BrokerData> groups,
+            SequencedMap<String, BrokerData> groups,
             Set<String> stickyDrains,
             List<Outage> outages,
             Map<String, GroupQueues> queues,
             Duration waitingTime) {
         this.waitingTime = waitingTime;
-        this.groups = Collections.unmodifiableSortedMap(groups);
+        this.groups = groups;
         this.stickyDrains = stickyDrains;
         this.outages = outages;
         this.outagesByGroup = outages.stream().collect(Collectors.groupingBy(Outage::group));
@@ -74,7 +82,7 @@ public final class GroupStates {
     }
 
     /** Returns the groups with the members that clients see, sorted by name. */
-    public SortedMap<String, BrokerData> groups() {
+    public SequencedMap<String, BrokerData> groups() {
         return groups;
     }
 
