@@ -8,17 +8,20 @@ import java.lang.management.MemoryUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import javax.management.JMException;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
+import javax.management.openmbean.CompositeData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Detects low memory. The JVM notifies the monitor after each garbage collection. Memory is low if more than 85 % of
- * the old generation is in use after a collection. Memory has recovered when less than 75 % is in use.
+ * the old generation is in use after a full collection. Memory has recovered when less than 75 % is in use after any
+ * collection.
  *
  * <p>A JVM that needs no memory does not collect the old generation, so the monitor may not detect the recovery. {@link
  * #run} therefore ends the low-memory state if there are no more collections. The monitor never requests a collection,
@@ -30,8 +33,12 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
     private static final double LOW_THRESHOLD = 0.85;
     private static final double RECOVERY_THRESHOLD = 0.75;
 
+    /** The JVM's names for full collections. The other collections of G1 can leave the old generation full of garbage. */
+    private static final Set<String> FULL_COLLECTIONS = Set.of("end of major GC", "end of GC cycle");
+
     private final Consumer<Boolean> onChange;
-    private final NotificationListener listener = (collection, pool) -> onCollection((MemoryPoolMXBean) pool);
+    private final NotificationListener listener =
+            (collection, pool) -> onCollection((CompositeData) collection.getUserData(), (MemoryPoolMXBean) pool);
     private final List<NotificationEmitter> emitters = new ArrayList<>();
     private volatile List<GarbageCollectorMXBean> collectors = List.of();
     private boolean closed;
@@ -90,10 +97,10 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
         return collectors.stream().map(figure::applyAsLong).reduce(Long::sum);
     }
 
-    private void onCollection(MemoryPoolMXBean pool) {
+    private void onCollection(CompositeData collection, MemoryPoolMXBean pool) {
         MemoryUsage after = pool.getCollectionUsage();
         if (after != null) {
-            collected(after.getUsed(), after.getMax());
+            collected(after.getUsed(), after.getMax(), FULL_COLLECTIONS.contains((String) collection.get("gcAction")));
         }
     }
 
@@ -102,10 +109,13 @@ public final class MemoryMonitor implements Runnable, AutoCloseable {
      *
      * @param used the used part of the old generation in bytes
      * @param max the maximum size of the old generation in bytes; 0 or less if unknown
+     * @param full whether the collection has removed all garbage
      */
-    synchronized void collected(long used, long max) {
+    synchronized void collected(long used, long max, boolean full) {
         if (max <= 0 || used == lastUsed) {
             return; // this collection did not include the old generation
+        } else if (!full && !low) {
+            return;
         }
         collected = true;
         lastUsed = used;

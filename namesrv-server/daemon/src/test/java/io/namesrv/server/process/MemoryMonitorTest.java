@@ -24,16 +24,23 @@ final class MemoryMonitorTest {
 
     @Test
     void memory_is_low_above_85_percent_until_it_is_below_75() {
-        monitor.collected(850, 1000);
+        monitor.collected(850, 1000, true);
         assertThat(changes).isEmpty();
-        monitor.collected(851, 1000);
+        monitor.collected(851, 1000, true);
         assertThat(changes).containsExactly(true);
-        monitor.collected(750, 1000);
+        monitor.collected(750, 1000, true);
         assertThat(changes).containsExactly(true);
 
-        monitor.collected(749, 1000);
+        monitor.collected(749, 1000, true);
 
         assertThat(changes).containsExactly(true, false);
+    }
+
+    @Test
+    void garbage_that_a_partial_collection_has_left_is_no_low_memory() {
+        monitor.collected(950, 1000, false);
+
+        assertThat(changes).isEmpty();
     }
 
     @Test
@@ -46,8 +53,9 @@ final class MemoryMonitorTest {
             List<Boolean> expected = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
                 int used = random.nextInt(1001);
-                randomMonitor.collected(used, 1000);
-                boolean next = used > 850 || (low && used >= 750);
+                boolean full = random.nextBoolean();
+                randomMonitor.collected(used, 1000, full);
+                boolean next = (full && used > 850) || (low && used >= 750);
                 if (next != low) {
                     expected.add(next);
                 }
@@ -59,25 +67,25 @@ final class MemoryMonitorTest {
 
     @Test
     void low_memory_ends_when_the_old_generation_needs_no_more_collections() {
-        monitor.collected(900, 1000);
+        monitor.collected(900, 1000, true);
         monitor.run();
-        monitor.collected(910, 1000);
+        monitor.collected(910, 1000, true);
         monitor.run();
         assertThat(changes).containsExactly(true);
 
-        monitor.collected(910, 1000); // a collection of the young generation: the old one is unchanged
+        monitor.collected(910, 1000, false); // a collection of the young generation: the old one is unchanged
         monitor.run();
         monitor.run();
 
         assertThat(changes).containsExactly(true, false);
-        monitor.collected(900, 1000);
+        monitor.collected(900, 1000, true);
         assertThat(changes).containsExactly(true, false, true);
     }
 
     @Test
     void unlimited_memory_is_never_low() {
-        monitor.collected(1000, -1);
-        monitor.collected(1000, 0);
+        monitor.collected(1000, -1, true);
+        monitor.collected(1000, 0, true);
 
         assertThat(changes).isEmpty();
     }
@@ -86,7 +94,7 @@ final class MemoryMonitorTest {
     void collections_of_this_jvm_are_detected() throws Exception {
         assertThat(MemoryMonitor.findOldGeneration(ManagementFactory.getMemoryPoolMXBeans()))
                 .isPresent();
-        monitor.collected(900, 1000);
+        monitor.collected(900, 1000, true);
         assertThat(changes).containsExactly(true);
 
         monitor.start();
@@ -105,7 +113,7 @@ final class MemoryMonitorTest {
                 new LoadedConfig(TestConfig.of(), Optional.empty(), List.of()), ServerClocks.withSystemTime(() -> 0));
         RequestExecutors executors = server.executors();
 
-        server.memoryMonitor().collected(851, 1000);
+        server.memoryMonitor().collected(851, 1000, true);
 
         assertThat(List.of(executors.bulk(), executors.routes(), executors.liveness(), executors.registrations()))
                 .filteredOn(RequestExecutor::isShedding)
