@@ -12,6 +12,7 @@ import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,6 +106,11 @@ final class SameMachineAlertsFieldTest {
         await().untilAsserted(() -> assertThat(report().getJSONArray("items")).isEmpty());
     }
 
+    /** The snapshot is saved before the losses, whose file is deleted when the broker is back. */
+    private boolean hasSavedRegistration() {
+        return Files.notExists(directory.resolve("namesrv/.rocketmq_data/namesrv/routeinfo/losses.json"));
+    }
+
     @Test
     void no_order_of_stops_makes_the_next_start_an_outage() throws Exception {
         namesrv.stopCleanly();
@@ -120,6 +126,7 @@ final class SameMachineAlertsFieldTest {
         broker.awaitExit(Duration.ofMinutes(1));
         startBothWithoutAlarm();
 
+        await().until(this::hasSavedRegistration); // a crash can lose the changes of the last second
         namesrv.kill(); // a power failure
         broker.kill();
         startBothWithoutAlarm();
