@@ -18,9 +18,13 @@ public final class FileDescriptorLimit {
 
     /** Returns the maximum number of connections, or {@link Integer#MAX_VALUE} if the system reports no limit. */
     public static int maxConnections() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean osBean
-                ? maxConnections(osBean.getMaxFileDescriptorCount(), openDescriptors(osBean))
-                : Integer.MAX_VALUE;
+        try {
+            return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean osBean
+                    ? maxConnections(osBean.getMaxFileDescriptorCount(), openDescriptors(osBean))
+                    : Integer.MAX_VALUE;
+        } catch (RuntimeException | InternalError ignored) {
+            return Integer.MAX_VALUE; // early releases of JDK 17 cannot read the cgroups of recent kernels
+        }
     }
 
     /**
@@ -30,7 +34,7 @@ public final class FileDescriptorLimit {
     private static long openDescriptors(UnixOperatingSystemMXBean osBean) {
         try {
             return osBean.getOpenFileDescriptorCount();
-        } catch (InternalError _) {
+        } catch (InternalError ignored) {
             return osBean.getMaxFileDescriptorCount();
         }
     }

@@ -124,7 +124,7 @@ final class PemFile {
                 }
             }
         } catch (CertificateException | IllegalArgumentException e) {
-            if (!blocks.getFirst().type().isEmpty()) {
+            if (!blocks.get(0).type().isEmpty()) {
                 throw error("cannot read the certificates: " + e.getMessage(), e);
             }
         }

@@ -83,7 +83,7 @@ final class PrivateKeyReader {
         for (String type : KEY_TYPES) {
             try {
                 return KeyFactory.getInstance(type).generatePrivate(new PKCS8EncodedKeySpec(key));
-            } catch (InvalidKeySpecException _) {
+            } catch (InvalidKeySpecException ignored) {
                 // try the next type
             }
         }
@@ -109,7 +109,7 @@ final class PrivateKeyReader {
             signature.initVerify(publicKey);
             signature.update(message);
             return signature.verify(signatureBytes);
-        } catch (GeneralSecurityException _) {
+        } catch (GeneralSecurityException ignored) {
             return false;
         }
     }

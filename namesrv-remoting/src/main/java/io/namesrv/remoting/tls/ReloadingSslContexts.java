@@ -187,7 +187,7 @@ public final class ReloadingSslContexts {
     private static byte[] readOrDefault(Path file, byte[] defaultContent) {
         try {
             return PemFile.readBytes(file.toString(), file);
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             return defaultContent;
         }
     }

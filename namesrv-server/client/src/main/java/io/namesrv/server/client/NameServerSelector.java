@@ -97,7 +97,7 @@ final class NameServerSelector {
             pending.put(server.address(), server.send(spec));
         }
         return CompletableFuture.allOf(pending.values().toArray(CompletableFuture[]::new))
-                .handle((_, thrown) -> collect(pending));
+                .handle((ignored, thrown) -> collect(pending));
     }
 
     private static <T> Answers<T> collect(Map<String, CompletableFuture<Answer<T>>> completed) {

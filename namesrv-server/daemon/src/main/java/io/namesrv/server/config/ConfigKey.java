@@ -177,7 +177,7 @@ public final class ConfigKey<T> {
     boolean isEmpty(String text) {
         try {
             return ValueText.clean(text, type.isPath() || secret).isEmpty();
-        } catch (ConfigException _) {
+        } catch (ConfigException ignored) {
             return false; // normalize reports the comment
         }
     }

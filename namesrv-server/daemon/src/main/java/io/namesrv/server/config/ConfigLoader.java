@@ -257,7 +257,7 @@ public final class ConfigLoader {
         try {
             return Files.isWritable(file)
                     && Files.getPosixFilePermissions(file).contains(PosixFilePermission.OWNER_WRITE);
-        } catch (IOException | UnsupportedOperationException _) {
+        } catch (IOException | UnsupportedOperationException ignored) {
             return Files.isWritable(file);
         }
     }

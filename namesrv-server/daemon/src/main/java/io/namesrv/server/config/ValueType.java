@@ -187,7 +187,7 @@ record ValueType<T>(
         try {
             Object ignored = parser.apply(text);
             return Optional.of(text);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException ignored) {
             return Optional.empty();
         }
     }

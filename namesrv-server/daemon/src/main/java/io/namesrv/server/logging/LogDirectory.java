@@ -43,7 +43,7 @@ public final class LogDirectory {
                 LogbackFile.reload();
             }
             return directory().isPresent();
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             return false; // the health check reports the directory
         }
     }

@@ -121,7 +121,7 @@ public final class LogbackFile {
         try {
             Path path = Path.of(name);
             return Files.exists(path) ? path.toUri().toURL() : URI.create(name).toURL();
-        } catch (MalformedURLException | IllegalArgumentException _) {
+        } catch (MalformedURLException | IllegalArgumentException ignored) {
             return null;
         }
     }
@@ -158,7 +158,7 @@ public final class LogbackFile {
             configurator().doConfigure(in);
         } catch (IOException e) {
             return Optional.of(e.toString());
-        } catch (JoranException | IllegalStateException _) {
+        } catch (JoranException | IllegalStateException ignored) {
             // the errors are in the status list
         }
         return errors();

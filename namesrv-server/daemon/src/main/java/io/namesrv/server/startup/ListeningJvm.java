@@ -112,7 +112,7 @@ record ListeningJvm(
     private static long modified(Path file) {
         try {
             return Files.getLastModifiedTime(file).toMillis();
-        } catch (IOException _) {
+        } catch (IOException ignored) {
             return Long.MIN_VALUE;
         }
     }

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -25,7 +24,7 @@ public final class GroupStates {
 
     private static final GroupQueues NO_QUEUES = new GroupQueues();
 
-    private final SequencedMap<String, BrokerData> groups;
+    private final Map<String, BrokerData> groups;
     private final Set<String> stickyDrains;
     private final List<Outage> outages;
     private final Map<String, List<Outage>> outagesByGroup;
@@ -44,16 +43,11 @@ public final class GroupStates {
             List<Outage> outages,
             Map<String, GroupQueues> queues) {
         // A diagnosis looks up the group of each queue, which is much faster in a hash table.
-        this(
-                Collections.unmodifiableSequencedMap(new LinkedHashMap<>(groups)),
-                stickyDrains,
-                outages,
-                queues,
-                Duration.ZERO);
+        this(Collections.unmodifiableMap(new LinkedHashMap<>(groups)), stickyDrains, outages, queues, Duration.ZERO);
     }
 
     private GroupStates(
-            SequencedMap<String, BrokerData> groups,
+            Map<String, BrokerData> groups,
             Set<String> stickyDrains,
             List<Outage> outages,
             Map<String, GroupQueues> queues,
@@ -82,7 +76,7 @@ public final class GroupStates {
     }
 
     /** Returns the groups with the members that clients see, sorted by name. */
-    public SequencedMap<String, BrokerData> groups() {
+    public Map<String, BrokerData> groups() {
         return groups;
     }
 

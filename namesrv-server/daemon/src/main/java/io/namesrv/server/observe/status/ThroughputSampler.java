@@ -77,12 +77,12 @@ public final class ThroughputSampler implements Runnable {
     public synchronized void run() {
         samples.add(source.get());
         if (samples.size() > SAMPLES_MAX) {
-            samples.removeFirst();
+            samples.remove(0);
         }
         if (++ticks % INTERVAL_SECONDS == 0) {
             intervalRates.add(rate(REQUESTS, INTERVAL_SECONDS));
             if (intervalRates.size() > INTERVALS_MAX) {
-                intervalRates.removeFirst();
+                intervalRates.remove(0);
             }
         }
     }

@@ -62,7 +62,7 @@ public final class MissingTopicsField {
                 names.add(json.stringOrText());
             }
             return List.copyOf(names);
-        } catch (JsonFormatException _) {
+        } catch (JsonFormatException ignored) {
             return List.of();
         }
     }

@@ -177,7 +177,7 @@ final class BrokerProbe implements AutoCloseable {
         if (channel != null) {
             try {
                 channel.close();
-            } catch (IOException _) {
+            } catch (IOException ignored) {
                 // the descriptor is released anyway
             }
             channel = null;

@@ -106,7 +106,7 @@ public final class SnapshotOwnership {
             if (ownership.otherOwner().isPresent()) {
                 claim();
             }
-        } catch (IOException | RuntimeException _) {
+        } catch (IOException | RuntimeException ignored) {
             // The first write claims the directory again, and reports the failure.
         }
     }

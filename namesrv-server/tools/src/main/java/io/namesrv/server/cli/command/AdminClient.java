@@ -234,7 +234,7 @@ final class AdminClient {
                 default -> error.hint();
             };
             return error.message() + (hint.isEmpty() ? "" : " (" + hint + ")");
-        } catch (RecordJson.ShapeException _) {
+        } catch (RecordJson.ShapeException ignored) {
             return baseUrl + ": HTTP status " + response.status();
         }
     }

@@ -95,7 +95,7 @@ public final class ProblemPrinter {
                 .map(count -> Plurals.count(count.getValue(), count.getKey()) + details.apply(count.getKey()))
                 .reduce((first, second) -> first + ", " + second)
                 .map(text -> new StyledText(
-                        text + suffix, styleOf(problems.items().getFirst().severity())));
+                        text + suffix, styleOf(problems.items().get(0).severity())));
     }
 
     /** Like {@link #counts(ProblemList, String)}, and names the checks that have errors or warnings. */
@@ -137,9 +137,7 @@ public final class ProblemPrinter {
         byCheck(list, isError.negate())
                 .values()
                 .forEach(problems -> printCheckLine(
-                        problems.getFirst(),
-                        problems.stream().map(Problem::object).toList(),
-                        ""));
+                        problems.get(0), problems.stream().map(Problem::object).toList(), ""));
     }
 
     /** Prints the brokers for which a server that has just started still waits, if there are any. */
@@ -159,7 +157,7 @@ public final class ProblemPrinter {
                         byAdvice(problems.stream()).values().forEach(this::printTopicsLine);
                     } else {
                         printCheckLine(
-                                problems.getFirst(),
+                                problems.get(0),
                                 problems.stream().map(Problem::object).toList(),
                                 "");
                     }
@@ -184,7 +182,7 @@ public final class ProblemPrinter {
                 .findFirst()
                 .map(topic -> "; see mqnamesrv explain " + ShellQuoting.quote(topic))
                 .orElse("");
-        printCheckLine(problems.getFirst(), topics, hint);
+        printCheckLine(problems.get(0), topics, hint);
     }
 
     private void printCheckLine(Problem first, List<String> names, String hint) {
@@ -227,7 +225,7 @@ public final class ProblemPrinter {
     }
 
     private void printCheck(List<Problem> problems, long omitted, Instant now) {
-        Problem first = problems.getFirst();
+        Problem first = problems.get(0);
         terminal.line(
                 new StyledText(first.severity().toUpperCase(Locale.ROOT), styleOf(first.severity())),
                 " " + first.check());
