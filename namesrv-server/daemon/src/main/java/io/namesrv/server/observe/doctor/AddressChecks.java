@@ -165,7 +165,7 @@ final class AddressChecks {
                 }
             });
         }
-        return List.copyOf(findings);
+        return findings;
     }
 
     /** Returns the source address of each connection from another machine, by connection ID. */
