@@ -1,11 +1,12 @@
 package io.namesrv.server.route.change;
 
+import static io.namesrv.server.route.change.SharedNames.ORDER;
+
 import io.namesrv.server.route.change.RememberedRow.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -19,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The remembered topics of one group. Immutable. A topic needs only one reference in a sorted list, and groups with the
- * same topics share these lists.
+ * The remembered topics of one group. Immutable. A topic needs only one reference in a sorted list, and groups with
+ * similar topics share these lists.
  *
  * @param names the names of the topics of each row; each name occurs once
  * @param complete false if a limit or a missing file has cut the topics
@@ -28,12 +29,6 @@ import java.util.stream.Stream;
 public record GroupTopics(Map<RememberedRow, List<String>> names, boolean complete) {
 
     static final GroupTopics NONE = new GroupTopics(Map.of(), true);
-
-    /** Names often have long common prefixes, so their hash codes are much faster to compare. */
-    private static final Comparator<String> ORDER =
-            Comparator.comparingInt(String::hashCode).thenComparing(Comparator.naturalOrder());
-
-    private static final int SHARED_NAMES_MIN = 64;
 
     /** Collects topics in any order. */
     static final class Builder {
@@ -106,18 +101,13 @@ public record GroupTopics(Map<RememberedRow, List<String>> names, boolean comple
         return new GroupTopics(names, false);
     }
 
-    /** Returns an equal value that refers to the equal lists of other groups. */
+    /** Returns an equal value that shares its lists with other groups. */
     GroupTopics sharingWith(Stream<GroupTopics> others) {
         List<List<String>> known = others.flatMap(other -> other.names.values().stream())
-                .filter(list -> list.size() >= SHARED_NAMES_MIN)
+                .filter(list -> list.size() >= SharedNames.NAMES_MIN)
                 .toList();
         Map<RememberedRow, List<String>> shared = new HashMap<>(names);
-        shared.replaceAll((_, own) -> own.size() < SHARED_NAMES_MIN
-                ? own
-                : known.stream()
-                        .filter(list -> list.size() == own.size() && list.equals(own))
-                        .findFirst()
-                        .orElse(own));
+        shared.replaceAll((_, own) -> own.size() < SharedNames.NAMES_MIN ? own : SharedNames.share(own, known));
         return new GroupTopics(Collections.unmodifiableMap(shared), complete);
     }
 

@@ -1,0 +1,50 @@
+package io.namesrv.server.route.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SharedNamesTest {
+
+    private static List<String> names(IntStream numbers) {
+        return numbers.mapToObj(number -> "topic-" + number)
+                .sorted(SharedNames.ORDER)
+                .toList();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void similar_lists_become_equal_views(int seed) {
+        Random random = new Random(seed);
+        List<List<String>> known = new ArrayList<>(List.of(names(IntStream.range(5, 995))));
+
+        for (int group = 0; group < 50; group++) {
+            List<String> own = names(IntStream.range(0, 1000).filter(_ -> random.nextInt(100) > 0));
+            known.add(SharedNames.share(own, known));
+
+            assertThat(known.getLast()).isInstanceOf(SharedNames.class).containsExactlyElementsOf(own);
+        }
+    }
+
+    @Test
+    void equal_list_is_reused() {
+        List<String> known = names(IntStream.range(0, 100));
+
+        assertThat(SharedNames.share(names(IntStream.range(0, 100)), List.of(known)))
+                .isSameAs(known);
+    }
+
+    @Test
+    void dissimilar_list_retains_no_names_of_other_groups() {
+        List<String> own = names(IntStream.range(0, 100));
+
+        assertThat(SharedNames.share(own, List.of(names(IntStream.range(0, 200)))))
+                .isSameAs(own);
+    }
+}
