@@ -196,6 +196,7 @@ final class BorrowOperation {
         tables.registrationCache.forgetWrites(brokerName);
         if (!keepsMaster) {
             tables.tableRounds.remove(brokerName);
+            tables.deletionSearches.remove(brokerName);
         }
         tables.restoredQueueDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
         Set<String> offered = new HashSet<>();

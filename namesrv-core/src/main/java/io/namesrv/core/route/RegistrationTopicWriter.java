@@ -160,6 +160,18 @@ final class RegistrationTopicWriter {
         return false;
     }
 
+    /** Removes the topics that the registration contains from a set. */
+    void removeFrom(TopicHashSet entries) {
+        for (int i = 0; i < hashes.length; i++) {
+            Optional.ofNullable(entries.get(topics.get(i).topicName(), hashes[i]))
+                    .ifPresent(entries::remove);
+        }
+        registration
+                .table()
+                .skipped()
+                .forEach(topic -> Optional.ofNullable(entries.get(topic)).ifPresent(entries::remove));
+    }
+
     /** Returns the topics of the broker that the registration does not contain. */
     List<TopicEntry> missingTopics() {
         BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);

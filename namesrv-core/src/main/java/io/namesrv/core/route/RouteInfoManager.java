@@ -353,9 +353,7 @@ public final class RouteInfoManager {
     public boolean mustRegister(BrokerLiveInfo broker) {
         return isRegistrationIncomplete(broker)
                 || (broker.broker().isMaster()
-                        && read(() -> Optional.ofNullable(tables.tableRounds.get(broker.brokerName())))
-                                .filter(TableRound::needsTable)
-                                .isPresent());
+                        && read(() -> UnregisteredTopics.needsTable(tables, broker.brokerName())));
     }
 
     /** Returns whether the last registration of any broker came over this connection. */

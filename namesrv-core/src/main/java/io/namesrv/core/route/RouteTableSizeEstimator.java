@@ -12,7 +12,7 @@ import java.util.List;
  * each topic, although topics can share lists.
  */
 final class RouteTableSizeEstimator {
-    /** The bytes that a queue entry needs in the queue list of its topic and in the topic index of its broker. */
+    /** The bytes of a queue entry in the queue list of its topic, in the topic index of its broker, and in a copy of that. */
     static final long QUEUE = 28;
 
     /** The bytes that a queue entry object needs. Topics of a broker that have equal queues share one object. */

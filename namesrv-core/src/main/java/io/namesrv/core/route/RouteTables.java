@@ -83,6 +83,9 @@ final class RouteTables {
     /** group → the wait for the whole table of its master, see {@link UnregisteredTopics}. */
     final Map<String, TableRound> tableRounds = new HashMap<>();
 
+    /** group → the search for the topics that its master has deleted. */
+    final Map<String, DeletionSearch> deletionSearches = new HashMap<>();
+
     final ReturnRounds returnRounds = new ReturnRounds();
 
     /** group → what the registrations of its master have shown. */

@@ -5,6 +5,7 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.EarlierTopics;
 import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
@@ -123,6 +124,10 @@ final class RouteTransaction {
 
     /** Records the topics with which a broker leaves its group. Call it before any member or topic of the group changes. */
     void recordTopicsOf(BrokerLiveInfo leaving) {
+        DeletionSearch search = tables.deletionSearches.remove(leaving.brokerName());
+        if (search != null) {
+            search.markUnseen(tables, this, Omission.AWAITED);
+        }
         List<String> slaves = tables.members(leaving.brokerName()).stream()
                 .filter(live -> !live.broker().isMaster())
                 .map(BrokerLiveInfo::brokerAddr)
@@ -290,6 +295,7 @@ final class RouteTransaction {
         tables.brokerAddrTable.remove(brokerName);
         tables.restoredQueueDeadlines.remove(brokerName);
         tables.tableRounds.remove(brokerName);
+        tables.deletionSearches.remove(brokerName);
         tables.returnRounds.end(brokerName);
         tables.shownTables.remove(brokerName);
         tables.groupsVersion = version;

@@ -145,6 +145,13 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
         }
     }
 
+    TopicHashSet copy() {
+        TopicHashSet copy = new TopicHashSet();
+        copy.slots = copySlots();
+        copy.size = size;
+        return copy;
+    }
+
     /** Returns the entries with nulls between them. This is much faster than a copy that uses the iterator. */
     @Nullable
     TopicEntry[] copySlots() {

@@ -8,6 +8,7 @@ import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RegistrationScope.Kind;
 import io.namesrv.core.route.RegistrationScope.Sender;
+import io.namesrv.core.route.RegistrationScope.Shown;
 import io.namesrv.core.route.TableRound.Protection;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,7 @@ final class UnregisteredTopics {
     private void startRound(
             Arrival arrival, Protection protection, BiFunction<TopicEntry, TopicQueueEntry, TopicQueueEntry> mark) {
         tables.tableRounds.remove(group);
+        tables.deletionSearches.remove(group);
         if (arrival.overlap().coversGroup()) {
             return;
         }
@@ -91,6 +93,7 @@ final class UnregisteredTopics {
 
     /** Applies a later registration of the master. Reads the topics of the group only in a round, or to start one. */
     void masterRegistered(Arrival arrival) {
+        searchDeletions(arrival);
         TableRound previous = tables.tableRounds.remove(group);
         if (arrival.overlap().coversGroup()) {
             return;
@@ -112,6 +115,23 @@ final class UnregisteredTopics {
         round.filter(open -> hasUnregisteredTopics()).ifPresent(open -> tables.tableRounds.put(group, open));
     }
 
+    /** A further gap restarts the search, because the master can have deleted a topic that the search has seen. */
+    private void searchDeletions(Arrival arrival) {
+        DeletionSearch search = tables.deletionSearches.remove(group);
+        BrokerTopics topics = tables.topicQueueTable.topicsOf(group);
+        if (topics == null
+                || !tables.shownTables.getOrDefault(group, Shown.NOTHING).splits()) {
+            return;
+        }
+        if (arrival.sender() == Sender.VERSION_SKIPPED) {
+            tables.deletionSearches.put(group, new DeletionSearch(group, topics, arrival, now));
+        } else if (search != null && search.advance(arrival, now)) {
+            search.markUnseen(tables, transaction, Omission.CONFIRMED);
+        } else if (search != null) {
+            tables.deletionSearches.put(group, search);
+        }
+    }
+
     /** A restored entry needs no mark while parts can follow, because it counts as unregistered anyway. */
     private static TopicQueueEntry mark(Arrival arrival, TopicQueueEntry queue) {
         return queue.restored() && !arrival.isWholeTable()
@@ -125,6 +145,12 @@ final class UnregisteredTopics {
             return Omission.CONFIRMED;
         }
         return queue.omission().isLikely() || arrival.isWholeTable() ? Omission.SUSPECTED : Omission.AWAITED;
+    }
+
+    /** Returns whether the master of a group must be asked for its whole table. */
+    static boolean needsTable(RouteTables tables, String group) {
+        TableRound round = tables.tableRounds.get(group);
+        return (round != null && round.needsTable()) || tables.deletionSearches.containsKey(group);
     }
 
     /** Returns the groups whose {@link TableRound#deadline} has passed. */

@@ -163,6 +163,10 @@ public final class RouteInvariants {
                 "round outlives its group",
                 tables.tableRounds);
         require(
+                tables.brokerAddrTable.keySet().containsAll(tables.deletionSearches.keySet()),
+                "search for deletions outlives its group",
+                tables.deletionSearches.keySet());
+        require(
                 tables.brokerAddrTable.keySet().containsAll(tables.shownTables.keySet()),
                 "size of a table outlives its group",
                 tables.shownTables);

@@ -225,13 +225,54 @@ final class SplitRegistrationTest {
         assertThat(entry(topic(0)).withheld()).isTrue();
     }
 
+    @Test
+    void topic_that_a_running_split_master_has_deleted_is_confirmed_in_its_third_period() {
+        partSize = 100;
+        start(250);
+        playPeriod();
+        deleteAtBroker(topic(0));
+
+        playPeriod();
+        playPeriod();
+        assertThat(entry(topic(0)).omission()).isEqualTo(Omission.NONE);
+        assertThat(mustRegister()).isTrue();
+        playPeriod();
+
+        assertThat(entry(topic(0)).omission()).isEqualTo(Omission.CONFIRMED);
+        assertThat(mustRegister()).isFalse();
+    }
+
+    @Test
+    void rejected_parts_are_no_deletion() {
+        partSize = 100;
+        start(450);
+        playPeriod();
+
+        for (int period = 0; period < 4; period++) {
+            List<List<String>> parts = table.parts(partSize);
+            for (int i = 0; i < parts.size(); i++) {
+                counter++;
+                if (i != 2) {
+                    register(parts.get(i));
+                }
+            }
+        }
+        playPeriod();
+
+        assertThat(mustRegister()).isFalse();
+    }
+
+    private boolean mustRegister() {
+        return tables.routes.mustRegister(tables.routes.membersOfGroup(group).getFirst());
+    }
+
     static IntStream seeds() {
         return IntStream.rangeClosed(1, Rounds.of(150, 1_500));
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void healthy_master_is_never_judged_to_lack_a_topic(int seed) {
+    void master_is_judged_to_lack_exactly_the_topics_that_it_has_deleted(int seed) {
         Random random = new Random(seed * 7919L);
         // A hash table doubles when it has three quarters as many entries as buckets.
         int doublingAt = 24 << random.nextInt(6);
@@ -254,5 +295,12 @@ final class SplitRegistrationTest {
                 }
             }
         }
+
+        IntStream.range(0, 5).forEach(_ -> playPeriod());
+        assertThat(tables.routes.tables.topicQueueTable.entriesOf(group))
+                .filteredOn(stored -> entry(stored.topic()).isRegistered())
+                .extracting(TopicEntry::topic)
+                .as("parts of %d: %s", partSize, history)
+                .containsExactlyInAnyOrderElementsOf(table.topics());
     }
 }

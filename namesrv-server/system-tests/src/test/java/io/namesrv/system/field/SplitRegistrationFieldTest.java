@@ -11,6 +11,7 @@ import io.namesrv.system.peers.ApachePeers;
 import io.namesrv.system.peers.BrokerSetup;
 import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.Clusters;
+import io.namesrv.system.peers.NamesrvAddress;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.Processes;
 import io.namesrv.system.peers.RawQuery;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("field")
 @Execution(ExecutionMode.CONCURRENT)
 final class SplitRegistrationFieldTest {
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
     private static final int READ_ONLY = 4;
     private static final int STORED_TOPICS = 1500;
 
@@ -131,6 +133,43 @@ final class SplitRegistrationFieldTest {
                 hang.get();
             }
             second.stopCleanly();
+        }
+    }
+
+    @Test
+    void topic_that_is_deleted_only_at_the_broker_is_reported_until_its_route_ends(
+            @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
+        int adminPort = FreePorts.forServer();
+        Http http = new Http(adminPort);
+        BrokerSetup broker = Clusters.master("field-a")
+                .with("enableSplitRegistration", "true")
+                .with("splitRegistrationSize", "512")
+                .with("autoCreateTopicEnable", "false")
+                .with("registerNameServerPeriod", "10000");
+        try (Processes processes = new Processes()) {
+            NamesrvProcess server = processes.add(
+                    NamesrvProcess.start(directory, FreePorts.forServer(), Map.of("adminPort", "" + adminPort)));
+            ApachePeers peers = ApachePeers.of(Clusters.NEWEST, directory, server.address());
+            storeTopics(peers.createHome(broker.label()));
+            ChildProcess first = processes.add(peers.startBroker(broker));
+            await().atMost(Duration.ofMinutes(2)).until(() -> countTopics(server) == STORED_TOPICS);
+
+            RawQuery.of(DELETE_TOPIC_IN_BROKER, Map.of("topic", "Split7"))
+                    .send(new NamesrvAddress(broker.port(), false));
+
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(http.get("/api/v1/problems").body())
+                            .contains("no longer registers topics that are still in its routes: Split7."));
+            first.terminate();
+            first.awaitExit(Duration.ofMinutes(2));
+            processes.add(peers.startBroker(broker));
+            await().atMost(Duration.ofMinutes(2)).until(() -> countTopics(server) == STORED_TOPICS - 1);
+            await().atMost(Duration.ofMinutes(2))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> http.json("/api/v1/problems").get("waiting") == null);
+            assertThat(http.get("/api/v1/problems").body()).contains("items").doesNotContain("Split7");
+            server.stopCleanly();
         }
     }
 

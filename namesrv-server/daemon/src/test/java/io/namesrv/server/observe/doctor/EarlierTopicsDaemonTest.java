@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.kv.KVConfigManager;
+import io.namesrv.core.testing.BrokerTable;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
@@ -137,6 +138,51 @@ class EarlierTopicsDaemonTest {
         assertThat(server.problems()).isEmpty();
         server.unregister(moved);
         assertThat(server.report()).containsEntry("unavailableTopics", 1);
+    }
+
+    @ParameterizedTest(name = "periods before its restart: {0}")
+    @ValueSource(ints = {1, 2, 4})
+    void topic_that_a_master_with_split_registration_has_dropped_is_not_remembered(int periods) throws Exception {
+        SplitMaster split = new SplitMaster();
+        split.register(4);
+        split.delete("topic-7");
+        split.register(periods);
+
+        server.unregister(master);
+        split.register(4);
+        assertThat(server.problems()).isEmpty();
+
+        server.unregister(master);
+        split.delete("topic-8");
+        split.register(4);
+        assertThat(commands()).isEqualTo(commandsFor(List.of("topic-8")));
+    }
+
+    /** A master that registers 250 topics in parts of 100. */
+    private final class SplitMaster {
+        private final BrokerTable table = new BrokerTable("c1", "b1");
+        private long counter = 400;
+
+        SplitMaster() {
+            IntStream.range(0, 250).forEach(number -> table.topics().add("topic-" + number));
+        }
+
+        void delete(String topic) {
+            table.topics().remove(topic);
+            counter++;
+        }
+
+        void register(int periods) throws IOException {
+            for (int period = 0; period < periods; period++) {
+                for (List<String> part : table.parts(100)) {
+                    server.register(store(++counter)
+                            .topics(part.stream()
+                                    .map(topic -> new Topic(topic).queues(8))
+                                    .toArray(Topic[]::new)));
+                }
+                server.advance(30_000);
+            }
+        }
     }
 
     @Test
