@@ -147,6 +147,7 @@ public final class StandingChecks {
                 suggester);
         GroupStates states = outageFinder.states();
         recordFailedMasters(states);
+        recordCutOffMasters(states);
         List<Outage> reported = OutageChecks.reported(states, config);
         BrokerFailures failures = BrokerFailures.locate(
                 reported, states, sources.removals().brokers().list(), sources.routes(), firstOutages, now);
@@ -217,6 +218,15 @@ public final class StandingChecks {
         Map<String, List<RemovedQueues>> lost = lostQueues(states);
         replaced.forEach(lost::putIfAbsent);
         return run.withTopics(layoutOf(states, expected), lost, expected);
+    }
+
+    private void recordCutOffMasters(GroupStates states) {
+        sources.removals()
+                .remembered()
+                .setCutOffGroups(states.outages().stream()
+                        .map(Outage::group)
+                        .filter(group -> states.of(group) == GroupState.CUT_OFF)
+                        .collect(Collectors.toSet()));
     }
 
     /** Keeps a later drain from turning a reported failure into planned work. */

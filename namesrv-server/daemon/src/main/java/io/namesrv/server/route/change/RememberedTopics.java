@@ -49,6 +49,7 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
     private final Map<String, List<?>> compared = new HashMap<>();
 
     private BiConsumer<String, RemovedQueues> onDropped = (_, _) -> {};
+    private Set<String> cutOffGroups = Set.of();
     private long version;
 
     RememberedTopics(RouteInfoManager routes, LostBrokers lostBrokers, Clock clock, long bytesMax) {
@@ -91,7 +92,14 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
                 .filter(lost -> lost.name().equals(group.name()) && lost.id() != MasterAddress.ID)
                 .map(LostBrokers.LostBroker::address)
                 .toList();
-        add(group.withSlaves(lostSlaves).afterRemoval(earlier, removal));
+        RememberedGroup left = group.withSlaves(lostSlaves).afterRemoval(earlier, removal);
+        add(cutOffGroups.contains(group.name()) ? left.asCopied() : left);
+    }
+
+    /** Sets the groups whose master only the peers hear. Such a master still runs, and can change its topics on purpose. */
+    public synchronized void setCutOffGroups(Set<String> names) {
+        cutOffGroups = Set.copyOf(names);
+        names.forEach(name -> of(name).ifPresent(group -> put(group.asCopied())));
     }
 
     /**
@@ -283,7 +291,6 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
                     group.topics().sharingWith(groups.values().stream().map(RememberedGroup::topics));
             groups.put(group.name(), group.withTopics(shared));
             compared.remove(group.name());
-
             version++;
         } else if (!previous.equals(group)) {
             groups.put(group.name(), group);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that three servers tell a broker that is down from a broker that one of them cannot hear. */
 class PeerEvidenceDaemonTest {
@@ -126,6 +129,40 @@ class PeerEvidenceDaemonTest {
                 repair);
         assertThat(run("brokers", "b2")).endsWith(" cut_off  -\n");
         assertThat(run("doctor")).doesNotContain("evicted", "Start the broker", "updateTopic");
+    }
+
+    @ParameterizedTest(name = "evicted: {0}")
+    @ValueSource(booleans = {false, true})
+    void queues_that_are_reduced_while_a_master_is_cut_off_are_no_finding(boolean evicted) throws Exception {
+        TestBroker changed =
+                suspect.topics(new Topic("orders").queues(2), new Topic("b2")).counter(6);
+
+        returnAfterPartition(changed, evicted);
+
+        assertThat(run("doctor")).contains("uneven_queues").doesNotContain("master_lacks_topics");
+    }
+
+    @Test
+    void older_store_of_a_master_that_was_cut_off_is_reported() throws Exception {
+        TestBroker older = suspect.topics(new Topic("orders").queues(2), new Topic("b2"))
+                .dataVersion(new DataVersion(0, 1_800_000_000_000L, 4));
+
+        returnAfterPartition(older, true);
+
+        assertThat(run("doctor")).contains("The master of b2 has fewer read queues than before its return: orders.");
+    }
+
+    private void returnAfterPartition(TestBroker returned, boolean evicted) throws IOException {
+        suspect = suspect.counter(5);
+        pass(0, first, second, third);
+        pass(75, second, third);
+        if (evicted) {
+            pass(50, second, third);
+            first.internals().scanNow();
+        }
+        await().untilAsserted(() -> assertThat(run("brokers", "b2")).endsWith(" cut_off  -\n"));
+        assertThat(run("status")).contains("cut off");
+        TestDaemon.register(first.connect(), returned);
     }
 
     @Test
