@@ -2,6 +2,8 @@ package io.namesrv.server.route.change;
 
 import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -10,8 +12,8 @@ import java.util.RandomAccess;
 import java.util.stream.IntStream;
 
 /**
- * A sorted list of topic names that is a view of a slightly longer list. The groups of a cluster have nearly the same
- * topics, so they share the longer list, and each stores only the positions that it omits. Immutable.
+ * A sorted list of topic names that mostly consists of ranges of a similar list. The groups of a cluster have nearly the
+ * same topics, so each of them needs memory only for its differences. Immutable.
  */
 final class SharedNames extends AbstractList<String> implements RandomAccess {
 
@@ -22,80 +24,72 @@ final class SharedNames extends AbstractList<String> implements RandomAccess {
     /** Shorter lists are not worth sharing. */
     static final int NAMES_MIN = 64;
 
-    /** Similar lists have at least so many names for each difference. */
-    private static final int NAMES_PER_DIFFERENCE = 16;
+    /** A range needs as much memory as eight references, so shorter ranges would save too little. */
+    private static final int NAMES_PER_RANGE_MIN = 16;
 
-    private final List<String> base;
+    private final List<List<String>> ranges;
 
-    /** For each omitted name of {@link #base}, the number of this list's names before it. Ascending. */
-    private final int[] omitted;
+    /** The index of the first name of each range. */
+    private final int[] starts;
 
-    private SharedNames(List<String> base, int[] omitted) {
-        this.base = base;
-        this.omitted = omitted;
+    private final int size;
+
+    private SharedNames(List<List<String>> ranges, int[] starts, int size) {
+        this.ranges = List.copyOf(ranges);
+        this.starts = starts;
+        this.size = size;
     }
 
     /** Returns a list that is equal to {@code names}, and shares the memory of a known list if one is similar. */
     static List<String> share(List<String> names, List<List<String>> known) {
+        int differencesMax = names.size() / NAMES_PER_RANGE_MIN;
         return known.stream()
                 .filter(other -> other.size() == names.size() && other.equals(names))
                 .findFirst()
                 .or(() -> known.stream()
-                        .map(other -> other instanceof SharedNames shared ? shared.base : other)
-                        .sorted(Comparator.<List<String>>comparingInt(List::size)
-                                .reversed())
-                        .flatMap(other -> viewOfUnion(names, other).stream())
+                        .filter(other -> !(other instanceof SharedNames))
+                        .filter(other -> Math.abs(other.size() - names.size()) <= differencesMax)
+                        .flatMap(other -> inRangesOf(other, names, differencesMax).stream())
                         .findFirst())
                 .orElse(names);
     }
 
-    /** Returns {@code names} as a view of the union of both lists; empty if they are not similar. */
-    private static Optional<List<String>> viewOfUnion(List<String> names, List<String> other) {
-        List<String> union = new ArrayList<>();
-        IntStream.Builder omitted = IntStream.builder();
-        int differences = 0;
-        int own = 0;
-        int index = 0;
-        while (own < names.size() || index < other.size()) {
-            int order = compareAt(names, own, other, index);
-            if (order != 0 && ++differences > names.size() / NAMES_PER_DIFFERENCE) {
+    private static Optional<List<String>> inRangesOf(List<String> base, List<String> names, int rangesMax) {
+        List<List<String>> ranges = new ArrayList<>();
+        IntStream.Builder starts = IntStream.builder();
+        for (int start = 0; start < names.size(); start += ranges.getLast().size()) {
+            if (ranges.size() == rangesMax) {
                 return Optional.empty();
-            } else if (order > 0) {
-                omitted.add(own);
             }
-            union.add(order < 0 ? names.get(own) : other.get(index));
-            own += order <= 0 ? 1 : 0;
-            index += order >= 0 ? 1 : 0;
+            starts.add(start);
+            ranges.add(firstRange(base, names.subList(start, names.size())));
         }
-        List<String> base = union.size() == other.size() ? other : List.copyOf(union);
-        return Optional.of(new SharedNames(base, omitted.build().toArray()));
+        return Optional.of(new SharedNames(ranges, starts.build().toArray(), names.size()));
     }
 
-    /** The end of a list comes after all names. */
-    private static int compareAt(List<String> first, int firstIndex, List<String> second, int secondIndex) {
-        if (firstIndex == first.size() || secondIndex == second.size()) {
-            return firstIndex == first.size() ? 1 : -1;
+    /** Returns the longest range of {@code base} with which the names begin, or else only the first name. */
+    private static List<String> firstRange(List<String> base, List<String> names) {
+        int start = Collections.binarySearch(base, names.getFirst(), ORDER);
+        if (start < 0) {
+            return List.of(names.getFirst());
         }
-        return ORDER.compare(first.get(firstIndex), second.get(secondIndex));
+        int length = 1;
+        while (length < Math.min(names.size(), base.size() - start)
+                && names.get(length).equals(base.get(start + length))) {
+            length++;
+        }
+        return base.subList(start, start + length);
     }
 
     @Override
     public String get(int index) {
-        Objects.checkIndex(index, size());
-        int low = 0;
-        for (int high = omitted.length; low < high; ) {
-            int middle = (low + high) >>> 1;
-            if (omitted[middle] <= index) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return base.get(index + low);
+        int found = Arrays.binarySearch(starts, Objects.checkIndex(index, size));
+        int range = found >= 0 ? found : -found - 2;
+        return ranges.get(range).get(index - starts[range]);
     }
 
     @Override
     public int size() {
-        return base.size() - omitted.length;
+        return size;
     }
 }

@@ -1,10 +1,14 @@
 package io.namesrv.server.route.change;
 
+import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,15 +24,21 @@ class SharedNamesTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void similar_lists_become_equal_views(int seed) {
+    void similar_lists_refer_to_the_first_one(int seed) {
         Random random = new Random(seed);
         List<List<String>> known = new ArrayList<>(List.of(names(IntStream.range(5, 995))));
+        Set<String> ofFirstGroup = Collections.newSetFromMap(new IdentityHashMap<>());
+        ofFirstGroup.addAll(known.getFirst());
 
         for (int group = 0; group < 50; group++) {
-            List<String> own = names(IntStream.range(0, 1000).filter(_ -> random.nextInt(100) > 0));
+            List<String> own = names(IntStream.concat(
+                    IntStream.range(0, 1000).filter(_ -> random.nextInt(100) > 0), IntStream.of(2000 + group)));
             known.add(SharedNames.share(own, known));
 
-            assertThat(known.getLast()).isInstanceOf(SharedNames.class).containsExactlyElementsOf(own);
+            assertThat(known.getLast()).isEqualTo(own);
+            assertThat(known.getLast().stream().filter(not(ofFirstGroup::contains)))
+                    .as("names that are not the objects of the first list")
+                    .hasSizeLessThanOrEqualTo(11);
         }
     }
 
