@@ -17,7 +17,6 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.SendRules;
 import io.namesrv.server.observe.layout.SendState;
 import io.namesrv.server.route.change.RememberedGroup;
-import io.namesrv.server.route.change.RememberedRow.Status;
 import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.time.Instant;
@@ -154,8 +153,7 @@ public final class TopicSends {
         boolean lacksMost = sources.removals()
                 .remembered()
                 .of(group)
-                .filter(known -> 2L * known.topics().count(Status.MISSING::equals)
-                        > known.master().topics())
+                .filter(RememberedGroup::areMostTopicsMissing)
                 .isPresent();
         return state == SendState.WRITABLE && lacksMost ? SendState.LACKING : state;
     }

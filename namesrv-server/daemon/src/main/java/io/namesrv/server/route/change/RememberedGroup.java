@@ -254,9 +254,17 @@ public record RememberedGroup(
         return topics.count(Status::isLacking) > 0;
     }
 
+    /** Returns whether most topics were affected at one time since the master's return, and some still are. */
     public boolean lacksMostTopics() {
-        int affected = Math.max(master.missed(), topics.count(Status::isLacking));
-        return lacksTopics() && master.topics() > 0 && 2L * affected > master.topics();
+        return lacksTopics() && isMost(Math.max(master.missed(), topics.count(Status::isLacking)));
+    }
+
+    public boolean areMostTopicsMissing() {
+        return isMost(topics.count(Status.MISSING::equals));
+    }
+
+    private boolean isMost(int count) {
+        return master.topics() > 0 && 2L * count > master.topics();
     }
 
     /** Returns whether a master has returned, and its further registrations can still contain earlier topics. */

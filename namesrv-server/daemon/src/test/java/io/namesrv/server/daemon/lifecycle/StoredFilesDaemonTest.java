@@ -159,6 +159,9 @@ final class StoredFilesDaemonTest {
         RememberedGroup lacking = history.remembered().of("b1").orElseThrow();
         assertThat(lacking.lackingSince()).contains(Instant.parse("2026-05-01T09:59:59.500Z"));
         assertThat(lacking.topics().select(Status::isLacking)).containsExactlyInAnyOrder("orders", "payments");
+        assertThat(lacking.areMostTopicsMissing())
+                .as("the file does not say how many topics the group had")
+                .isFalse();
         assertThat(lacking.topics().find("orders").map(RememberedRow::queues))
                 .contains(new TopicQueueEntry(
                         new QueueData("b1", 8, 8, 6, 0), PermOverride.NONE, TopicAttributes.UNKNOWN));
