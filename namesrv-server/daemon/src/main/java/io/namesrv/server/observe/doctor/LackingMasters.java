@@ -285,12 +285,14 @@ final class LackingMasters {
                     all.names().total());
         }
         Optional<RememberedGroup> known = remembered.of(group);
-        if (known.filter(lacking -> lacking.isAwaited() || inspection.states().of(group) == GroupState.CUT_OFF)
-                .isPresent()) {
-            cause = Phrase.of(
-                    "{} This is not yet confirmed, because the master can still register further topics.", cause);
-        } else if (inspection.doubts().aboutGroups(List.of(group)).isPresent()) {
-            cause = OutageChecks.notYetConfirmed(cause, true);
+        if (inspection.doubts().aboutGroups(List.of(group)).isPresent()) {
+            boolean masterRuns = known.filter(RememberedGroup::isAwaited).isPresent()
+                    || inspection.states().of(group) == GroupState.CUT_OFF;
+            cause = masterRuns
+                    ? Phrase.of(
+                            "{} This is not yet confirmed, because the master can still register further topics.",
+                            cause)
+                    : OutageChecks.notYetConfirmed(cause, true);
         }
         if (dismissedOf(group).containsAll(all.names().items())) {
             advice = inDoubt ? Advice.STOP_CLIENTS_OR_CREATE_READ_ONLY : Advice.STOP_CLIENTS_OR_CREATE;

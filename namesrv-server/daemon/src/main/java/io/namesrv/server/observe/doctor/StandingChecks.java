@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor;
 
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.route.TopicKinds;
@@ -224,6 +225,7 @@ public final class StandingChecks {
         sources.removals()
                 .remembered()
                 .setCutOffGroups(states.outages().stream()
+                        .filter(outage -> outage.id() == MasterAddress.ID)
                         .map(Outage::group)
                         .filter(group -> states.of(group) == GroupState.CUT_OFF)
                         .collect(Collectors.toSet()));
@@ -248,7 +250,6 @@ public final class StandingChecks {
                     .startWarningOf(group.name())
                     .ifPresent(warning -> storeWarnings.put(group.name(), warning));
         }
-
         return new OutageSummarizer.Topics(
                 check.unavailableTopics(),
                 check.counts().confirmed() > 0,

@@ -136,7 +136,7 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
             remove(group.name());
         } else {
             boolean isDue = Duration.between(group.lastMemberAt(), now).abs().compareTo(RENEWAL_INTERVAL) > 0;
-            put(compareWithMaster(isDue ? group.withMemberAt(now) : group, now));
+            put(compareWithMaster(isDue ? group.withMemberAt(now) : group, members, now));
         }
     }
 
@@ -145,10 +145,10 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
         return group.master().slaves().contains(member.brokerAddr());
     }
 
-    private RememberedGroup compareWithMaster(RememberedGroup group, Instant now) {
+    private RememberedGroup compareWithMaster(RememberedGroup group, List<BrokerLiveInfo> members, Instant now) {
         MasterTable state = routes.masterTable(group.name(), List.of()).orElse(null);
         if (state == null) {
-            boolean isBorrowed = routes.membersOfGroup(group.name()).stream()
+            boolean isBorrowed = members.stream()
                     .anyMatch(live -> live.broker().isMaster() && live.lease().isBorrowed());
             return (isBorrowed ? group.asCopied() : group).withoutMaster();
         }

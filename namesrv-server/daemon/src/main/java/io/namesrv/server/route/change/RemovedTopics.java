@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -73,7 +74,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     private final Map<String, Map<String, RemovedQueues>> rows = new LinkedHashMap<>();
 
     /** The topics whose static mappings have changed most recently, the oldest first. */
-    private final Set<String> staticTopics = new LinkedHashSet<>();
+    private final SequencedSet<String> staticTopics = new LinkedHashSet<>();
 
     /** The time of the latest removal that {@link #rows} has dropped because of its limit. */
     private Instant forgottenUntil = Instant.EPOCH;
@@ -273,10 +274,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     }
 
     private synchronized void markStatic(String topic) {
-        staticTopics.remove(topic);
-        staticTopics.add(topic);
+        staticTopics.addLast(topic);
         if (staticTopics.size() > ROWS_MAX) {
-            staticTopics.remove(staticTopics.iterator().next());
+            staticTopics.removeFirst();
         }
     }
 

@@ -52,7 +52,6 @@ public final class LossFile implements Runnable, AutoCloseable {
     private final Path path;
     private final RouteSnapshotManager snapshots;
     private final RemovalHistory history;
-
     private final MonotonicClock clock;
 
     private List<?> savedVersion = List.of();
@@ -62,7 +61,6 @@ public final class LossFile implements Runnable, AutoCloseable {
         this.path = snapshots.directory().resolve(NAME);
         this.snapshots = snapshots;
         this.history = history;
-
         this.clock = clock;
         this.nextWriteMillis = clock.millis();
     }
