@@ -119,10 +119,10 @@ public final class ClientsCommand extends ListCommand<Client> {
                 new Table(
                         left("TOPIC"),
                         left("STATE"),
-                        left("LAST QUERY").optional(1),
+                        left("LAST QUERY").optional(2),
                         left("SIMILAR"),
                         left("SENDS"),
-                        left("REASON").optional(2)),
+                        left("REASON").optional(1)),
                 (item, table) -> table.row(
                         item.topic(),
                         item.exists() ? "exists" : new StyledText("missing", AnsiStyle.BAD),

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RequestCode;
+import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CommandResult;
 import io.namesrv.server.client.NamesrvClient;
 import io.namesrv.server.peer.directory.PeerTimeouts;
@@ -138,6 +139,20 @@ class ClusterUsageTest {
         assertThat(column(run("clients --topics-of " + atPeer), 0)).containsExactly("payments");
         assertThat(run("clients --topics-of 10.0.0.9").exitCode()).isOne();
         assertThat(run("clients --topics-of orders").err()).startsWith("expected the IP address of a client");
+    }
+
+    @Test
+    void narrow_terminal_shows_the_reason_instead_of_the_time() throws Exception {
+        start();
+        observeTwoMinutes();
+        query(daemon, "orders");
+
+        CliInvocation.Result result = new CliInvocation(daemon.home())
+                .with("adminPort", daemon.controller().adminPort())
+                .terminal(80)
+                .run("clients", "--topics-of", "127.0.0.1");
+
+        assertThat(result.out()).contains("broker-a does not respond").doesNotContain("LAST QUERY");
     }
 
     @Test
