@@ -50,6 +50,7 @@ class ChineseDocsTest {
                         "migrate-production.md",
                         "operate.md",
                         "upgrade.md",
+                        "changelog.md",
                         "failures.md",
                         "limits.md",
                         "checks.md",

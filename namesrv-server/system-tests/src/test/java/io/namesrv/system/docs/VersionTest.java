@@ -46,13 +46,13 @@ class VersionTest {
         assertThat(versionsIn(DocsTest.ROOT.resolve(file))).containsOnly(VERSION);
     }
 
-    /** The page about upgrades also names earlier versions. */
+    /** The changelog also names earlier versions. */
     @Test
     void manual_names_no_other_version() throws IOException {
         List<String> others = new ArrayList<>();
         for (Path page : DocsTest.pages()) {
             versionsIn(page).stream()
-                    .filter(version -> !version.equals(VERSION) && !page.endsWith("upgrade.md"))
+                    .filter(version -> !version.equals(VERSION) && !page.endsWith("changelog.md"))
                     .forEach(version -> others.add(page + ": " + version));
         }
 

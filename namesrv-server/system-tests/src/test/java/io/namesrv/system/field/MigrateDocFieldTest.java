@@ -432,15 +432,15 @@ final class MigrateDocFieldTest {
         values.put("JAVA_OPT", "-Duser.home=" + home.path());
         saveVariables();
 
-        String check = blocks("upgrade.md", UPGRADE).get(0).strip() + " "
+        String check = blocks("upgrade.md", UPGRADE).get(1).strip() + " "
                 + inlineCommand("upgrade.md", "If namesrv.env is missing", "--migration");
         assertThat(run("! " + check)).contains("JAVA_OPT: -Dtls.server.mode=disabled\n");
     }
 
     /** Upgrades and restarts the server, and asserts that the new version has checked the settings. */
     private void upgradeByHand() throws Exception {
-        assertThat(run(section("upgrade.md", UPGRADE).replace("| sh -s", "| sh -xs")))
-                .contains("exec " + values.get("DIR") + "/bin/mqnamesrv check-config", "ok: no errors");
+        assertThat(run(section("upgrade.md", UPGRADE)))
+                .containsSubsequence("ln -sfn " + values.get("DIR"), " check-config", "ok: no errors");
         run(inlineCommand("upgrade.md", UPGRADE, "mqshutdown"));
     }
 
