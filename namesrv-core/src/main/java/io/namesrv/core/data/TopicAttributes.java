@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 /**
  * The settings of a topic that a broker registers, but that no route contains. Only repairs need them.
  *
- * @param known false if the source of the topic has no attributes, or if they cannot be stored
+ * @param known false if the source of the topic has no attributes, or if they cannot be stored. Such sources are
+ *     Apache's server as a peer, and a snapshot of a release before 3.0.0.
  * @param text the attributes in the order of their keys, such as {@code message.type=FIFO,queue.type=SimpleCQ}
  * @param order whether the broker has the order flag set
  */

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Devices need no lock.
  *
  * <p>If the lock file cannot be created, for example because the disk is full, each write and {@link #retryFailed} try it
- * again. Thread-safe.
+ * again. A lock that another server holds is not tried again, because this server would otherwise take the file over
+ * whenever that server restarts. Thread-safe.
  */
 public final class DataFileLock implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DataFileLock.class);

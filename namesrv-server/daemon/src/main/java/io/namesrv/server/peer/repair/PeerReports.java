@@ -154,7 +154,8 @@ final class PeerReports {
 
     /**
      * Returns the brokers of this server that the peers have removed. Checks only brokers that are restored, borrowed
-     * or confirmed by a peer.
+     * or confirmed by a peer. A restored broker that a namesrv peer merely does not know stays, because that peer may
+     * have just started too.
      *
      * @param starting whether this server is starting
      */

@@ -51,7 +51,15 @@ public record Verdict(
                 false, Optional.of(severity.label()), List.of(sentence), List.of(), List.of(), Optional.empty());
     }
 
-    /** Returns whether the verdict is neither a success nor harmless. */
+    /**
+     * Returns whether the verdict is neither a success nor harmless. This is the exit code of {@code explain --strict}.
+     *
+     * <p>Harmless are a missing topic that clients do not need, provided that any broker is registered, and limits that
+     * brokers declare: a topic for one direction, or an internal topic that forbids sends. A failed reload of the views
+     * is no failure either. A topic for neither direction is one, and so is a topic whose writable groups are all
+     * unresponsive or have unusable addresses. A loopback or wildcard address from a view is unusable only for a client
+     * on another machine.
+     */
     public boolean isFailure() {
         return !ok && !severity.equals(Optional.of(Severity.INFO.label()));
     }
