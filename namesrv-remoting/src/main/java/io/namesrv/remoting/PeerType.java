@@ -7,20 +7,26 @@ import java.util.List;
 /**
  * The type of a peer, which it states in its first request, or which is derived from its requests. A peer can claim any type, so no permission depends on it.
  *
- * <p>A derived type can only change to a constant that is declared later in this enum. For example, a broker that
- * sends a typical client request remains a broker.
+ * <p>A derived type can only change to a type of a higher rank. For example, a broker that sends a typical client
+ * request remains a broker.
  */
 public enum PeerType {
     /** The peer has not sent a request that identifies its type. */
-    UNKNOWN,
-    CLIENT,
-    ADMIN,
+    UNKNOWN(0),
+    CLIENT(1),
+    ADMIN(2),
     /** Another name server. This type is never derived. */
-    PEER,
-    BROKER;
+    PEER(3),
+    BROKER(4);
 
     /** The header field in which this project's programs state their type. Other servers ignore it. */
     public static final String FIELD = "peerType";
+
+    private final int rank;
+
+    PeerType(int rank) {
+        this.rank = rank;
+    }
 
     /** Returns the type that a request states, or {@link #UNKNOWN}. A broker is only recognized by its requests. */
     public static PeerType statedIn(RequestHeader request) {
@@ -36,7 +42,7 @@ public enum PeerType {
     /** Returns the updated type of a peer that has sent a request with this code. */
     public PeerType after(int requestCode) {
         PeerType suggested = of(requestCode);
-        return suggested.compareTo(this) > 0 ? suggested : this;
+        return suggested.rank > rank ? suggested : this;
     }
 
     /** Returns the type that a single request of this code suggests. */

@@ -38,7 +38,7 @@ class RejectionPolicyTest {
         INTERNAL_FAILURE;
 
         boolean isOverload() {
-            return compareTo(MEMORY_LOW) <= 0;
+            return this == QUEUE_FULL || this == WAITED_TOO_LONG || this == MEMORY_LOW;
         }
     }
 

@@ -2,6 +2,7 @@ package io.namesrv.server.simulation;
 
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -63,7 +64,10 @@ record ClusterSettings(Set<Feature> features, Peers peers, Limit limit) {
         return new ClusterSettings(
                 features,
                 !features.contains(Feature.REPAIR) && random.nextInt(3) == 0 ? Peers.NONE : peers,
-                random.nextInt(3) == 0 ? Limit.values()[1 + random.nextInt(3)] : Limit.NONE);
+                random.nextInt(3) == 0
+                        ? List.of(Limit.TOPICS, Limit.TOPICS_PER_BROKER, Limit.TABLE_BYTES)
+                                .get(random.nextInt(3))
+                        : Limit.NONE);
     }
 
     boolean has(Feature feature) {

@@ -7,6 +7,7 @@ import io.namesrv.server.peer.compare.ServerInventories;
 import io.namesrv.server.protocol.ZoneNames;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,13 +19,19 @@ import java.util.stream.Collectors;
 
 /** Finds the broker groups whose master is in a zone. If servers disagree, those that hear the master decide. */
 final class ZoneSelector {
-    /** How well a server knows the zone of a master, best first. */
+    /** How well a server knows the zone of a master. */
     private enum Certainty {
-        CONFIRMED,
+        CONFIRMED(2),
         /** The server misses the master, so another member may have replaced it. */
-        OUTDATED,
+        OUTDATED(1),
         /** The zone may come from Apache's server, which lists that of the member that has registered last. */
-        MAYBE_OF_SLAVE
+        MAYBE_OF_SLAVE(0);
+
+        private final int weight;
+
+        Certainty(int weight) {
+            this.weight = weight;
+        }
     }
 
     /** The zone of a group's master according to one server. */
@@ -74,7 +81,9 @@ final class ZoneSelector {
     }
 
     private static Certainty best(List<Listing> listings) {
-        return Collections.min(listings.stream().map(Listing::certainty).toList());
+        return Collections.max(
+                listings.stream().map(Listing::certainty).toList(),
+                Comparator.comparingInt(certainty -> certainty.weight));
     }
 
     /** Returns the groups whose zone is unknown until their master registers. */

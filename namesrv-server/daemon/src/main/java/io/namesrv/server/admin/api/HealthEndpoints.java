@@ -63,7 +63,7 @@ public final class HealthEndpoints {
         }
         StringBuilder text = new StringBuilder();
         for (HealthCheck check : checks) {
-            if (check.severity().compareTo(severity) <= 0 && (request.has("verbose") || !check.ok())) {
+            if (check.severity().isAtLeast(severity) && (request.has("verbose") || !check.ok())) {
                 text.append("[%s]%s %s\n"
                         .formatted(
                                 check.ok() ? "+" : "-",

@@ -29,11 +29,17 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
     /** The probability below which independent failures are no plausible explanation. */
     private static final double CHANCE_MAX = 0.001;
 
-    /** The kinds of places. If two explain an outage equally well, the first is named. */
+    /** The kinds of places. If two explain an outage equally well, the narrower one is named. */
     enum Scope implements Labeled {
-        MACHINE,
-        ZONE,
-        CLUSTER
+        MACHINE(0),
+        ZONE(1),
+        CLUSTER(2);
+
+        private final int width;
+
+        Scope(int width) {
+            this.width = width;
+        }
     }
 
     /** Where a broker runs. {@code zone} is empty if the broker states none. */
@@ -58,7 +64,7 @@ record CommonCause(Scope scope, List<String> names, int affected, int brokers) {
                 .min(Comparator.comparingInt((CommonCause cause) -> -cause.affected())
                         .thenComparingInt(CommonCause::brokers)
                         .thenComparingInt(cause -> cause.names().size())
-                        .thenComparing(CommonCause::scope));
+                        .thenComparingInt(cause -> cause.scope().width));
     }
 
     /** Returns the machine that runs all brokers, if it has failed. For this server alone, that looks like its own failure. */

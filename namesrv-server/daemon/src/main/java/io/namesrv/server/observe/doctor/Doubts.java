@@ -7,7 +7,6 @@ import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.route.change.RememberedGroup;
 import io.namesrv.server.route.change.RememberedTopics;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -19,7 +18,7 @@ record Doubts(GroupStates states, RememberedTopics remembered) {
 
     /** Returns the severity of a finding that the master of one of these groups can end; empty if it is confirmed. */
     Optional<Severity> aboutGroups(Collection<String> groups) {
-        return groups.stream().flatMap(group -> aboutGroup(group).stream()).max(Comparator.naturalOrder());
+        return groups.stream().flatMap(group -> aboutGroup(group).stream()).min(Severity.BY_WEIGHT);
     }
 
     /** Returns the severity of a finding about one broker; empty if it is confirmed. */
@@ -27,7 +26,7 @@ record Doubts(GroupStates states, RememberedTopics remembered) {
         return switch (outage.evidence()) {
             case BEFORE_START -> Optional.of(Severity.WARNING);
             case AWAITED -> Optional.of(Severity.INFO);
-            default -> Optional.empty();
+            case HEARD, DOWN, UNDECIDED, NO_PEERS -> Optional.empty();
         };
     }
 

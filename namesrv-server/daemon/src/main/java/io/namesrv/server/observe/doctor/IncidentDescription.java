@@ -170,7 +170,7 @@ final class IncidentDescription {
             case SHUT_DOWN -> Phrase.of("{} shut down", name);
             case DEMOTED -> Phrase.of("{} has become a slave", name);
             case EVICTED, DISCONNECTED, STOPPED, REPLACED -> Phrase.of("{} is lost", name);
-            default -> Phrase.of("{} does not respond", name);
+            case UNCONFIRMED, LATE, SILENT, WRITE_STOPPED, BORROWED -> Phrase.of("{} does not respond", name);
         };
     }
 

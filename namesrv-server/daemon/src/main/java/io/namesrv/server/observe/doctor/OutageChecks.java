@@ -34,7 +34,13 @@ public final class OutageChecks {
     /** The object of the one finding that replaces those of most brokers. */
     public static final String NETWORK = "network";
 
-    static final Set<CheckName> NAMES = EnumSet.range(CheckName.BROKER_REJECTED, CheckName.BROKER_BORROWED);
+    static final Set<CheckName> NAMES = EnumSet.of(
+            CheckName.BROKER_REJECTED,
+            CheckName.BROKER_CUT_OFF,
+            CheckName.BROKER_SILENT,
+            CheckName.BROKER_LATE,
+            CheckName.BROKER_LOST,
+            CheckName.BROKER_BORROWED);
 
     private OutageChecks() {}
 
@@ -152,7 +158,9 @@ public final class OutageChecks {
             case DISCONNECTED -> Phrase.of("{} lost its connection", broker);
             case SHUT_DOWN -> Phrase.of("{} shut down", broker);
             case STOPPED -> Phrase.of("{} had stopped when this name server started", broker);
-            default -> Phrase.of("{} was replaced", broker);
+            case REPLACED, DEMOTED -> Phrase.of("{} was replaced", broker);
+            case UNCONFIRMED, LATE, SILENT, WRITE_STOPPED, BORROWED, REJECTED ->
+                throw new IllegalArgumentException("not a removal: " + kind);
         };
     }
 

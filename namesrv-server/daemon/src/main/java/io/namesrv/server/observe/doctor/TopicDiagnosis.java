@@ -87,12 +87,8 @@ final class TopicDiagnosis {
         return rules.hasMember(entry.brokerName()) && allowsReads(entry.declared());
     }
 
-    /**
-     * Returns whether a running master is known to lack a topic. A topic that is only restored does not count: it was
-     * probably deleted while this server was down, and expires by itself.
-     */
     boolean isLacking(TopicQueueEntry entry) {
-        return entry.omission().isConfirmed() && !entry.restored() && rules.hasMaster(entry.brokerName());
+        return rules.isLacking(entry);
     }
 
     private static boolean allowsReads(QueueData queues) {
@@ -177,7 +173,7 @@ final class TopicDiagnosis {
                 // Groups in service come last: a master that lacks the topic has its own finding and repair.
                 Comparator.comparing((Obstacle obstacle) ->
                                 !expectsWrites(obstacle.queues()) || obstacle.state() == GroupState.IN_SERVICE)
-                        .thenComparing(Obstacle::state));
+                        .thenComparingInt(obstacle -> obstacle.state().repairEffort()));
         List<String> names = obstacles.stream().map(Obstacle::group).toList();
         String object = String.join("+", names);
 

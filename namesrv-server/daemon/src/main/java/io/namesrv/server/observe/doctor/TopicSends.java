@@ -5,6 +5,7 @@ import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.server.config.ConfigKeys;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,18 @@ public final class TopicSends {
             return queues.brokerName();
         }
     }
+
+    /**
+     * Where the sends of a topic go. Each list has names of groups.
+     *
+     * @param groups the groups that producers use and that are not known to be down
+     * @param reached those of them whose master responds
+     * @param atRisk those of them whose master has omitted the topic from its latest registration
+     * @param lacking those of them whose master responds, and is known to lack the topic
+     * @param withheld whether a group would be writable if its master had registered the topic
+     */
+    record Writers(
+            List<String> groups, List<String> reached, List<String> atRisk, List<String> lacking, boolean withheld) {}
 
     private final ClusterSources sources;
     private final GroupStates states;
@@ -112,7 +126,7 @@ public final class TopicSends {
             if (ofGroup != SendState.WRITABLE) {
                 clauses.add(describe(entry, ofGroup));
             }
-            writeQueues += ofGroup.compareTo(SendState.AT_RISK) <= 0 ? rules.writeQueues(topic, entry) : 0;
+            writeQueues += ofGroup.mayAcceptSends() ? rules.writeQueues(topic, entry) : 0;
         }
         lost.forEach(row -> clauses.add(obstacleOf(row).clause()));
         return new Sends(
@@ -164,10 +178,40 @@ public final class TopicSends {
         boolean someFail = false;
         for (TopicQueueEntry entry : queues) {
             SendState state = rules.stateOf(topic, entry);
-            best = state.compareTo(best) < 0 ? state : best;
+            best = state.isBetterThan(best) ? state : best;
             someFail |= !state.acceptsSends() && rules.isInUse(topic, entry);
         }
         return best.acceptsSends() && someFail ? SendState.AT_RISK : best;
+    }
+
+    Writers writersOf(String topic, List<TopicQueueEntry> queues) {
+        List<TopicQueueEntry> used =
+                queues.stream().filter(entry -> rules.getsSends(topic, entry)).toList();
+        return new Writers(
+                groupsOf(used, _ -> true),
+                groupsOf(used, entry -> rules.reachesMaster(topic, entry)),
+                groupsOf(used, entry -> rules.whileMasterRuns(topic, entry) == SendState.AT_RISK),
+                groupsOf(used, entry -> rules.stateOf(topic, entry) == SendState.LACKING),
+                queues.stream()
+                        .anyMatch(entry -> entry.basePerm() != entry.declared().perm()));
+    }
+
+    private static List<String> groupsOf(List<TopicQueueEntry> queues, Predicate<TopicQueueEntry> condition) {
+        return queues.stream()
+                .filter(condition)
+                .map(TopicQueueEntry::brokerName)
+                .toList();
+    }
+
+    /** Returns whether the route of a client still sends producers to a group that accepts no messages. */
+    boolean isStillUsed(String topic, Obstacle obstacle, TopicRouteData route) {
+        if (rules.isOrdered(topic)) {
+            return rules.isInOrderConf(topic, obstacle.group());
+        }
+        return obstacle.state() == GroupState.UNRESPONSIVE
+                && route.queueDatas().stream()
+                        .anyMatch(data ->
+                                data.brokerName().equals(obstacle.group()) && (data.perm() & PermName.WRITE) != 0);
     }
 
     private Sends withoutRoute(String topic) {
@@ -227,7 +271,9 @@ public final class TopicSends {
         GroupState state = switch (whileMasterRuns) {
             case GROUP_READ_ONLY -> GroupState.READ_ONLY;
             case DRAINED -> GroupState.DRAINED;
-            default -> GroupState.IN_SERVICE;
+            case WRITABLE, AT_RISK, LACKING, READ_ONLY -> GroupState.IN_SERVICE;
+            case RESTORED, UNRESPONSIVE, WITHOUT_MASTER, LOST, DELETED, MISSING ->
+                throw new IllegalStateException("not a state of a running master: " + whileMasterRuns);
         };
         return new Obstacle(cluster, entry.declared(), state, describe(entry, whileMasterRuns), Instant.MAX);
     }
@@ -280,7 +326,8 @@ public final class TopicSends {
         Phrase clause = switch (row.reason()) {
             case DELETED -> Phrase.of("{} deleted it", row.by());
             case NO_LONGER_REGISTERED -> Phrase.of("{} stopped registering it", group);
-            default -> OutageChecks.describeRemoval(group, OutageFinder.kindOf(row.reason()));
+            case EVICTED, CONNECTION_CLOSED, UNREGISTERED, STOPPED, DEMOTED ->
+                OutageChecks.describeRemoval(group, OutageFinder.kindOf(row.reason()));
         };
         return now.map(time -> Phrase.of("{} {}", clause, Phrase.ago(Duration.between(row.at(), time))))
                 .orElse(clause);

@@ -13,14 +13,13 @@ import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.TopicSends.Obstacle;
+import io.namesrv.server.observe.doctor.TopicSends.Writers;
 import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.CheckDescription;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.Verdict;
-import io.namesrv.server.observe.layout.GroupState;
-import io.namesrv.server.observe.layout.SendRules;
 import io.namesrv.server.observe.layout.SendState;
 import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.Lockout;
@@ -68,7 +67,7 @@ final class TopicVerdicts {
     private final String topic;
     private final Inspection inspection;
     private final TopicDiagnosis diagnosis;
-    private final SendRules rules;
+    private final TopicSends sends;
     private final List<TopicQueueEntry> queues;
     private final List<RemovedQueues> lost;
 
@@ -85,7 +84,7 @@ final class TopicVerdicts {
         this.topic = topic;
         this.inspection = inspection;
         this.diagnosis = new TopicDiagnosis(inspection, true);
-        this.rules = diagnosis.sends().rules();
+        this.sends = diagnosis.sends();
         this.queues = diagnosis.queuesOf(topic);
         this.lost = inspection.lostQueues().getOrDefault(topic, List.of());
         this.internal = ClientTopicRules.checkSend(topic);
@@ -254,15 +253,14 @@ final class TopicVerdicts {
                     reduced.withCause(
                             Phrase.of("Clients of {} can fail, or miss messages. {}", topic, reduced.phrase())));
         }
-        for (TopicQueueEntry entry : queues) {
-            if (diagnosis.isWritable(topic, entry) && rules.whileMasterRuns(topic, entry) == SendState.AT_RISK) {
-                return Verdict.failure(
-                        Severity.WARNING,
-                        Phrase.of(
-                                "Sends to {} may fail: the latest registration of {} did not contain it. Repeat this query in a minute.",
-                                topic,
-                                entry.brokerName()));
-            }
+        Writers writers = sends.writersOf(topic, queues);
+        if (!writers.atRisk().isEmpty()) {
+            return Verdict.failure(
+                    Severity.WARNING,
+                    Phrase.of(
+                            "Sends to {} may fail: the latest registration of {} did not contain it. Repeat this query in a minute.",
+                            topic,
+                            writers.atRisk().getFirst()));
         }
         List<String> shown = route.stream()
                 .flatMap(data -> data.queueDatas().stream())
@@ -276,8 +274,9 @@ final class TopicVerdicts {
                     "This client cannot use {}: its zone or address view omits the broker groups of the topic.", topic);
             return Verdict.failure(Severity.ERROR, sentence);
         }
-        if (writers(visible).isEmpty() && !writers(queues).isEmpty()) {
-            Phrase reason = Phrase.join(diagnosis.sends().obstacles(topic, visible, List.of()).stream()
+        if (sends.writersOf(topic, visible).groups().isEmpty()
+                && !writers.groups().isEmpty()) {
+            Phrase reason = Phrase.join(sends.obstacles(topic, visible, List.of()).stream()
                     .map(Obstacle::clause)
                     .toList());
             Phrase sentence = Phrase.of(
@@ -289,13 +288,6 @@ final class TopicVerdicts {
         return available(visible, route.orElseThrow());
     }
 
-    private List<String> writers(List<TopicQueueEntry> entries) {
-        return entries.stream()
-                .filter(entry -> diagnosis.isWritable(topic, entry))
-                .map(TopicQueueEntry::brokerName)
-                .toList();
-    }
-
     private Verdict absent() {
         List<RemovedQueues> removed = inspection.sources().removals().topics().find(topic);
         Optional<Verdict> reserved = ReservedTopics.explain(topic, inspection.states());
@@ -304,9 +296,7 @@ final class TopicVerdicts {
             return removed.stream()
                     .filter(row -> !row.reason().isLossOfGroup())
                     .max(Comparator.comparing(RemovedQueues::at))
-                    .map(row -> reserved.get()
-                            .withCaveat(Phrase.of(
-                                    "It had a route, but {}.", diagnosis.sends().describe(row))))
+                    .map(row -> reserved.get().withCaveat(Phrase.of("It had a route, but {}.", sends.describe(row))))
                     .orElse(reserved.get());
         } else if (!removed.isEmpty()) {
             return failure(Severity.ERROR, diagnosis.removed(topic, removed));
@@ -354,28 +344,25 @@ final class TopicVerdicts {
     }
 
     private Verdict available(List<TopicQueueEntry> visible, TopicRouteData route) {
-        List<String> writers = writers(visible);
+        Writers writers = sends.writersOf(topic, visible);
+        int writerCount = writers.groups().size();
         boolean readable = visible.stream().anyMatch(diagnosis::isReadable);
         boolean ordered = inspection.config().get(ConfigKeys.ORDER_MESSAGE_ENABLE);
-        boolean awaitsMaster = visible.stream()
-                .anyMatch(entry -> entry.basePerm() != entry.declared().perm());
-        boolean ok = (writers.isEmpty()
-                        ? readable && !awaitsMaster
-                        : writers.stream().anyMatch(this::isReachable))
+        boolean ok = (writerCount == 0
+                        ? readable && !writers.withheld()
+                        : writers.reached().stream().anyMatch(this::hasUsableAddress))
                 && !(ordered && related.containsKey(CheckName.ORDER_CONF_BROKEN));
         List<Phrase> unread = readable ? QueueChecks.describeUnreadMessages(topic, visible) : List.of();
         boolean mayFail = !Collections.disjoint(related.keySet(), FAILURES)
-                || visible.stream()
-                        .anyMatch(entry ->
-                                diagnosis.isWritable(topic, entry) && rules.stateOf(topic, entry) == SendState.LACKING);
-        Headline headline = headline(ok, mayFail, !writers.isEmpty(), readable, visible);
+                || !writers.lacking().isEmpty();
+        Headline headline = headline(ok, mayFail, writerCount > 0, readable, visible);
         ok &= !related.containsKey(CheckName.LOCKED_OUT);
         Optional<Finding> worst = related.keySet().stream()
                 .filter(headline.causes()::contains)
                 .flatMap(check -> related.getOrDefault(check, List.of()).stream())
                 .findFirst();
         List<Phrase> sentences = sentences(headline.sentence(), worst);
-        List<Obstacle> obstacles = diagnosis.sends().obstacles(topic, visible, lost).stream()
+        List<Obstacle> obstacles = sends.obstacles(topic, visible, lost).stream()
                 .filter(obstacle -> diagnosis.expectsWrites(obstacle.queues()))
                 .toList();
         if (!obstacles.isEmpty() && internal.isEmpty()) {
@@ -383,15 +370,16 @@ final class TopicVerdicts {
                     Phrase.join(obstacles.stream().map(Obstacle::clause).toList());
             int groups = visible.size() + lost.size();
             long failing = obstacles.stream()
-                    .filter(obstacle -> !writers.contains(obstacle.group()) && isStillUsed(obstacle, route))
+                    .filter(obstacle ->
+                            !writers.groups().contains(obstacle.group()) && sends.isStillUsed(topic, obstacle, route))
                     .count();
             sentences.add(
                     1,
                     failing == 0
-                            ? Phrase.of("Producers use {} of its {} groups: {}.", writers.size(), groups, clauses)
+                            ? Phrase.of("Producers use {} of its {} groups: {}.", writerCount, groups, clauses)
                             : Phrase.of(
                                     "Producers use {} of its {} groups, but sends to {} of them fail: {}.",
-                                    writers.size() + failing,
+                                    writerCount + failing,
                                     groups,
                                     failing,
                                     clauses));
@@ -406,12 +394,12 @@ final class TopicVerdicts {
                 || !unread.isEmpty()
                 || obstacles.stream().anyMatch(obstacle -> obstacle.state().isFailure())) {
             severities.add(Severity.WARNING);
-        } else if (writers.isEmpty() || !readable || !obstacles.isEmpty() || internal.isPresent()) {
+        } else if (writerCount == 0 || !readable || !obstacles.isEmpty() || internal.isPresent()) {
             severities.add(Severity.INFO);
         }
         List<String> commands =
                 worst.map(finding -> finding.repair().commands()).orElse(List.of());
-        Optional<String> severity = severities.stream().findFirst().map(Severity::label);
+        Optional<String> severity = severities.stream().max(Severity.BY_WEIGHT).map(Severity::label);
         return new Verdict(ok, severity, sentences, List.of(), commands, Optional.empty());
     }
 
@@ -436,7 +424,7 @@ final class TopicVerdicts {
             return new Headline(unread.getFirst(), writeOnly ? Set.of() : Set.of(CheckName.WRITE_QUEUES_EXCEED_READ));
         }
         // A sentence that states no problem can be followed by the repair of any finding.
-        if (writable && readable && diagnosis.sends().stateOf(topic, visible) == SendState.RESTORED) {
+        if (writable && readable && sends.stateOf(topic, visible) == SendState.RESTORED) {
             return new Headline(
                     Phrase.of("Clients get a route for {}, but it is not yet confirmed that its brokers run.", topic),
                     related.keySet());
@@ -446,21 +434,9 @@ final class TopicVerdicts {
                 writable && readable ? related.keySet() : Set.of(CheckName.MASTER_LACKS_TOPICS));
     }
 
-    /** Returns whether the route still sends producers to a group that accepts no messages. */
-    private boolean isStillUsed(Obstacle obstacle, TopicRouteData route) {
-        if (diagnosis.isOrdered(topic)) {
-            return diagnosis.isInOrderConf(topic, obstacle.group());
-        }
-        return obstacle.state() == GroupState.UNRESPONSIVE
-                && route.queueDatas().stream()
-                        .anyMatch(data ->
-                                data.brokerName().equals(obstacle.group()) && (data.perm() & PermName.WRITE) != 0);
-    }
-
-    private boolean isReachable(String group) {
-        return inspection.states().of(group) != GroupState.UNRESPONSIVE
-                && related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
-                        .noneMatch(finding -> finding.subjects().includesMasterOf(group));
+    private boolean hasUsableAddress(String group) {
+        return related.getOrDefault(CheckName.BROKER_ADDRESS_UNUSABLE, List.of()).stream()
+                .noneMatch(finding -> finding.subjects().includesMasterOf(group));
     }
 
     private boolean permitsWithoutQueues(int permission, ToIntFunction<QueueData> queueCount) {

@@ -51,7 +51,10 @@ public record Outage(
 
         /** Returns whether the broker is no longer in the tables. */
         public boolean isRemoval() {
-            return compareTo(EVICTED) >= 0;
+            return switch (this) {
+                case UNCONFIRMED, LATE, SILENT, WRITE_STOPPED, BORROWED, REJECTED, DEMOTED -> false;
+                case EVICTED, DISCONNECTED, SHUT_DOWN, STOPPED, REPLACED -> true;
+            };
         }
     }
 

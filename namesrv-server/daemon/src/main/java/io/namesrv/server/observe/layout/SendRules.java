@@ -79,7 +79,9 @@ public final class SendRules {
                 switch (states.permissionOf(group)) {
                     case DRAINED -> SendState.DRAINED;
                     case READ_ONLY -> SendState.GROUP_READ_ONLY;
-                    default -> SendState.WRITABLE;
+                    case IN_SERVICE -> SendState.WRITABLE;
+                    case CUT_OFF, REJECTED, WITHOUT_MASTER, UNRESPONSIVE, LOST ->
+                        throw new IllegalStateException("not a permission: " + states.permissionOf(group));
                 });
     }
 
@@ -93,7 +95,7 @@ public final class SendRules {
             return states.groups().containsKey(group) ? SendState.WITHOUT_MASTER : SendState.LOST;
         } else if (whileMasterRuns == SendState.READ_ONLY) {
             return whileMasterRuns;
-        } else if (!hasMaster(group) || isSilent(group)) {
+        } else if (!hasMaster(group) || isUnresponsive(group) || isWriteStopped(group)) {
             return SendState.UNRESPONSIVE;
         }
         return whileMasterRuns == SendState.WRITABLE && states.isOnlyRestored(group)
@@ -101,8 +103,8 @@ public final class SendRules {
                 : whileMasterRuns;
     }
 
-    private boolean isSilent(String group) {
-        return states.outageOf(group).filter(Outage::isUnresponsive).isPresent() || isWriteStopped(group);
+    private boolean isUnresponsive(String group) {
+        return states.outageOf(group).filter(Outage::isUnresponsive).isPresent();
     }
 
     private boolean isWriteStopped(String group) {
@@ -115,8 +117,7 @@ public final class SendRules {
     public SendState whileMasterRuns(String topic, TopicQueueEntry entry) {
         if (states.denies(entry.brokerName(), PermName.WRITE)) {
             return SendState.GROUP_READ_ONLY;
-        } else if (entry.omission().isConfirmed()
-                && (entry.withheld() || (isPermitted(topic, entry) && !entry.restored()))) {
+        } else if (entry.withheld() ? entry.omission().isConfirmed() : isOmitted(entry) && isPermitted(topic, entry)) {
             return SendState.LACKING;
         } else if (isPermitted(topic, entry)) {
             return entry.omission().isLikely() && TopicKind.of(topic) == TopicKind.NORMAL
@@ -127,6 +128,16 @@ public final class SendRules {
                         || entry.permOverride() == PermOverride.ADDED_THEN_WIPED)
                 && entry.declared().writeQueueNums() > 0;
         return states.isDrained(entry) && wasWritable ? SendState.DRAINED : SendState.READ_ONLY;
+    }
+
+    /** Returns whether a running master is known to lack a topic, even if the topic is not writable there anyway. */
+    public boolean isLacking(TopicQueueEntry entry) {
+        return isOmitted(entry) && hasMaster(entry.brokerName());
+    }
+
+    /** A topic that is only restored was probably deleted while this server was down, and expires by itself. */
+    private static boolean isOmitted(TopicQueueEntry entry) {
+        return entry.omission().isConfirmed() && !entry.restored();
     }
 
     /** Producers of an order topic use the queues of its configuration, and ignore the permission in the route. */
@@ -141,6 +152,11 @@ public final class SendRules {
                 && isPermitted(topic, entry);
     }
 
+    /** Returns whether producers use a group whose master this server or a peer hears, even if it lacks the topic. */
+    public boolean reachesMaster(String topic, TopicQueueEntry entry) {
+        return getsSends(topic, entry) && !isUnresponsive(entry.brokerName());
+    }
+
     /** Returns whether the route leads producers to a master, even to one that is known to be down. */
     public boolean isInUse(String topic, TopicQueueEntry entry) {
         return isOrdered(topic)
@@ -150,8 +166,7 @@ public final class SendRules {
 
     /** Returns the number of queues that accept the sends of a topic while their master runs. */
     public int writeQueues(String topic, TopicQueueEntry entry) {
-        SendState state = whileMasterRuns(topic, entry);
-        if (state != SendState.WRITABLE && state != SendState.AT_RISK) {
+        if (!whileMasterRuns(topic, entry).mayAcceptSends()) {
             return 0;
         }
         return isOrdered(topic)

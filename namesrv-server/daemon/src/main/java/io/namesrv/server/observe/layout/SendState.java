@@ -4,29 +4,45 @@ import io.namesrv.server.json.Labeled;
 
 /**
  * Whether producers can send to a topic or a broker group, and why not. The HTTP API contains the labels, so the names must
- * not change. A topic has the first state that one of its groups has, so the order of the constants matters.
+ * not change. A topic has the {@linkplain #isBetterThan best} state of its groups.
  */
 public enum SendState implements Labeled {
-    WRITABLE,
+    WRITABLE(0),
     /** The master is only restored, and this server has not heard it since its start. */
-    RESTORED,
+    RESTORED(1),
     /** Producers get queues whose sends can fail, beside any working ones. */
-    AT_RISK,
+    AT_RISK(2),
     /** The master is in the routes, but does not respond. */
-    UNRESPONSIVE,
+    UNRESPONSIVE(3),
     /** The master runs, but does not have the topic. */
-    LACKING,
-    DRAINED,
+    LACKING(4),
+    DRAINED(5),
     /** The master declares no topic as writable ({@code brokerPermission}). */
-    GROUP_READ_ONLY,
-    WITHOUT_MASTER,
+    GROUP_READ_ONLY(6),
+    WITHOUT_MASTER(7),
     /** The group has left the routes of this server. */
-    LOST,
+    LOST(8),
     /** The topic itself has no write permission or no write queue. */
-    READ_ONLY,
-    DELETED,
+    READ_ONLY(9),
+    DELETED(10),
     /** This server has never had the topic, or has forgotten it. */
-    MISSING;
+    MISSING(11);
+
+    private final int rank;
+
+    SendState(int rank) {
+        this.rank = rank;
+    }
+
+    /** Returns whether a topic with a group in each of the two states has this state. */
+    public boolean isBetterThan(SendState other) {
+        return rank < other.rank;
+    }
+
+    /** Returns whether producers get queues that are not known to fail. */
+    public boolean mayAcceptSends() {
+        return acceptsSends() || this == AT_RISK;
+    }
 
     /** Returns whether nothing is known to fail. */
     public boolean acceptsSends() {

@@ -29,14 +29,24 @@ public final class HealthChecks {
     /** A check recovers within 30 seconds after its cause has ended. */
     private static final int RECENT_REJECTION_SECONDS = 25;
 
-    /** The severity of a failed check, most severe first. */
+    /** The severity of a failed check. */
     public enum Severity {
         /** The process must be restarted. */
-        LIVENESS,
+        LIVENESS(2),
         /** Callers should use another name server. */
-        READINESS,
+        READINESS(1),
         /** The server still works, but needs the attention of an operator. */
-        DEGRADED
+        DEGRADED(0);
+
+        private final int weight;
+
+        Severity(int weight) {
+            this.weight = weight;
+        }
+
+        public boolean isAtLeast(Severity other) {
+            return weight >= other.weight;
+        }
     }
 
     /** The result of a health check. {@code detail} is a short description of the result. */
@@ -129,7 +139,7 @@ public final class HealthChecks {
 
     /** Returns whether all checks passed that have at least the given severity. */
     public static boolean isHealthy(List<HealthCheck> checks, Severity severity) {
-        return checks.stream().allMatch(check -> check.ok() || check.severity().compareTo(severity) > 0);
+        return checks.stream().allMatch(check -> check.ok() || !check.severity().isAtLeast(severity));
     }
 
     private HealthCheck connections() {

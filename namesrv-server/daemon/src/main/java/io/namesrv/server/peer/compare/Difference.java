@@ -153,6 +153,7 @@ public record Difference(
             return describeMissingData(failure.get().phrase(), nameOf);
         }
         String missingAt = serversByValue(nameOf).getOrDefault(MISSING, "");
+        Phrase text = withAffectedTopics(describeValues(nameOf));
         return switch (kind) {
             case TOPIC ->
                 topics.total() == 1
@@ -172,21 +173,8 @@ public record Difference(
                         : Phrase.of(
                                 "no name server has {} {}", about, examples().examples());
             case ALIAS, IDENTITY_UNKNOWN, NAMESPACES_UNKNOWN -> about;
-            default -> withExplanation(withAffectedTopics(describeValues(nameOf)));
-        };
-    }
-
-    private Phrase what() {
-        return switch (kind) {
-            case SETTING -> Phrase.of("setting {}", about);
-            case PERM, INHERIT_FLAG -> Phrase.of("permission of {}", about);
-            case TOPIC_QUEUES -> Phrase.of("{} in routes", about);
-            default -> about;
-        };
-    }
-
-    private Phrase withExplanation(Phrase text) {
-        return switch (kind) {
+            case UNANSWERED, SETTINGS_UNKNOWN, BROKER_ADDRESS, BROKER_CLUSTER, QUEUES, PERM, SYS_FLAG -> text;
+            case ROUTE_BROKERS, MAPPING, FILTER_SERVERS, ORDER_CONF, TOPIC_LIST, KV, SETTING -> text;
             case INHERIT_FLAG -> Phrase.of("{}; no effect, because clients ignore X (inherit)", text);
             case ROUTE_ORDER ->
                 Phrase.of(
@@ -198,7 +186,17 @@ public record Difference(
                                 + " the order of these names at Apache's name servers depends on the time of registration or on the"
                                 + " JDK, so no setting can match it",
                         text);
-            default -> text;
+        };
+    }
+
+    private Phrase what() {
+        return switch (kind) {
+            case SETTING -> Phrase.of("setting {}", about);
+            case PERM, INHERIT_FLAG -> Phrase.of("permission of {}", about);
+            case TOPIC_QUEUES -> Phrase.of("{} in routes", about);
+            case CLUSTER, BROKER, BROKER_ADDRESS, BROKER_CLUSTER, ROUTE_BROKERS, FILTER_SERVERS, KV -> about;
+            case TOPIC, QUEUES, SYS_FLAG, MAPPING, ORDER_CONF, ROUTE_ORDER, UNDETERMINED_ORDER, TOPIC_LIST -> about;
+            case UNANSWERED, NOT_FOUND, SETTINGS_UNKNOWN, NAMESPACES_UNKNOWN, IDENTITY_UNKNOWN, ALIAS -> about;
         };
     }
 

@@ -17,7 +17,7 @@ public record PresentedCredentials(
     public static final PresentedCredentials NONE =
             new PresentedCredentials(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
-    /** Whether its signature alone would admit a request, best state first. */
+    /** Whether its signature alone would admit a request. */
     public enum SignatureState implements Labeled {
         VALID,
         /** The request names an account, but the server has no accounts file. */

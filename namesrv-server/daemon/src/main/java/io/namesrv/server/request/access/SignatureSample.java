@@ -60,7 +60,19 @@ record SignatureSample(
         if (accounts != later.accounts) {
             return later;
         }
-        SignatureSample worse = state.compareTo(later.state) > 0 ? this : later;
+        SignatureSample worse = rankOf(state) > rankOf(later.state) ? this : later;
         return new SignatureSample(accounts, kindBits | later.kindBits, worse.accessKey, worse.state);
+    }
+
+    /** A worse state has a higher rank. */
+    private static int rankOf(SignatureState state) {
+        return switch (state) {
+            case VALID -> 0;
+            case UNVERIFIED -> 1;
+            case NO_PERMISSION -> 2;
+            case WRONG_SIGNATURE -> 3;
+            case UNKNOWN_ACCOUNT -> 4;
+            case UNSIGNED -> 5;
+        };
     }
 }
