@@ -11,7 +11,7 @@ package io.namesrv.core.data;
  * @param brokersPerConnection the maximum number of brokers that can register over one connection
  * @param clusters the maximum number of clusters
  * @param bytes the estimated heap usage of all tables, in bytes, up to which topics are added. Brokers and known
- *     topics may use a quarter more.
+ *     topics may use a quarter more. The attributes of topics do not count, and may use a further eighth.
  */
 public record RouteTableLimits(
         int topics,

@@ -34,6 +34,7 @@ final class BrokerTopics {
     private long changes;
     private long digest;
     private long queueBytes;
+    private long attributeBytes;
 
     /** The entry that the last call of {@link #intern} or {@link #release} used; null if it has been removed. */
     private @Nullable Shared lastUsed;
@@ -71,6 +72,11 @@ final class BrokerTopics {
         return queueBytes;
     }
 
+    /** Returns the part of {@link #queueBytes} that the entries with attributes need. */
+    long attributeBytes() {
+        return attributeBytes;
+    }
+
     /**
      * Returns whether an equal queue entry exists. An existing entry that differs only in
      * {@link TopicQueueEntry#restored} counts as equal.
@@ -90,6 +96,7 @@ final class BrokerTopics {
             shared = new Shared(queue);
             queues.put(queue, shared);
             queueBytes += RouteTableSizeEstimator.of(queue);
+            attributeBytes += RouteTableSizeEstimator.ofAttributes(queue);
         }
         shared.topics++;
         registeredTopics += queue.isRegistered() ? 1 : 0;
@@ -111,6 +118,7 @@ final class BrokerTopics {
         if (--shared.topics == 0) {
             queues.remove(queue);
             queueBytes -= RouteTableSizeEstimator.of(queue);
+            attributeBytes -= RouteTableSizeEstimator.ofAttributes(queue);
             lastUsed = null;
         }
     }

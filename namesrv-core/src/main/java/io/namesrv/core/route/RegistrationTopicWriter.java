@@ -295,7 +295,7 @@ final class RegistrationTopicWriter {
         transaction.putQueue(
                 entry,
                 current,
-                takesAttributes ? withAttributes(confirmed, attributesOf(topic, kept.attributes())) : confirmed);
+                takesAttributes ? confirmed.withAttributes(attributesOf(topic, kept.attributes())) : confirmed);
         return true;
     }
 
@@ -314,7 +314,7 @@ final class RegistrationTopicWriter {
                 || entry.permOverride() != permOverride
                 || !topic.matches(entry.declared())
                 || !attributes.equals(entry.attributes())) {
-            entry = withAttributes(new TopicQueueEntry(topic.queuesOn(brokerName), permOverride), attributes);
+            entry = new TopicQueueEntry(topic.queuesOn(brokerName), permOverride, attributes);
             entry = isReadOnlyActingSlave ? entry.confirmedBySlave(entry.declared(), true) : entry;
             lastEntry = entry;
         }
@@ -323,13 +323,6 @@ final class RegistrationTopicWriter {
 
     private TopicAttributes attributesOf(TopicConfig topic, TopicAttributes previous) {
         return mayHideAttributes && topic.attributes().equals(TopicAttributes.NONE) ? previous : topic.attributes();
-    }
-
-    /** Attributes must not take the memory that routes need, so they become unknown if the tables are full. */
-    private TopicQueueEntry withAttributes(TopicQueueEntry queue, TopicAttributes attributes) {
-        TopicQueueEntry complete = queue.withAttributes(attributes);
-        boolean fits = !nearLimit || attributes.equals(queue.attributes()) || quota.fitsWithoutReserve(complete);
-        return fits ? complete : queue.withAttributes(TopicAttributes.UNKNOWN);
     }
 
     private List<RegistrationConflict> writeMappings(RouteTransaction transaction, Existing existing) {

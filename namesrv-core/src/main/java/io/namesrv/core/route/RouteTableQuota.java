@@ -12,6 +12,7 @@ import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteTableLimits;
+import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks before a change whether it would exceed a limit of the tables. A limit is checked only if the change adds
@@ -28,8 +30,14 @@ import java.util.function.Predicate;
  * <p>New topics must not take the place of existing routes. Therefore the limits for topics apply only to topics that
  * are new to their broker group. Brokers and their known topics need only memory, and may also use a reserve of a
  * quarter of the memory limit.
+ *
+ * <p>Attributes must not take the place of routes either. They have a limit of their own, and do not count towards the
+ * memory limit or its reserve.
  */
 final class RouteTableQuota {
+    /** Attributes may use the memory limit divided by this number, in addition to the routes. */
+    private static final int ATTRIBUTES_DIVISOR = 8;
+
     private final RouteTables tables;
     private final RouteTableLimits limits;
 
@@ -91,8 +99,21 @@ final class RouteTableQuota {
         return checkReserve(bytesOf(queue));
     }
 
-    boolean fitsWithoutReserve(TopicQueueEntry queue) {
-        return checkBytes(bytesOf(queue)).isEmpty();
+    /**
+     * Returns the entry to store: {@code after}, with unknown attributes if they exceed their limit. A change of marks,
+     * such as a drain, never removes attributes.
+     *
+     * @param before the current entry of the topic on that broker group; null if there is none
+     */
+    TopicQueueEntry limitAttributes(@Nullable TopicQueueEntry before, TopicQueueEntry after) {
+        long added = RouteTableSizeEstimator.ofAttributes(after);
+        boolean fits = added == 0
+                || added <= limits.bytes() / ATTRIBUTES_DIVISOR - tables.topicQueueTable.attributeBytes()
+                || isShared(after)
+                || (before != null
+                        && before.attributes().equals(after.attributes())
+                        && before.declared().equals(after.declared()));
+        return fits ? after : after.withAttributes(TopicAttributes.UNKNOWN);
     }
 
     /** Returns the limit that the mapping of a static topic would exceed, if any. */
@@ -109,10 +130,15 @@ final class RouteTableQuota {
                 .or(() -> checkBytes(bytes));
     }
 
-    /** Returns the bytes of a queue entry, or 0 if it can share the entry of another topic. */
+    /** Returns the bytes that a new queue entry adds to the memory of the routes. */
     private long bytesOf(TopicQueueEntry queue) {
+        TopicQueueEntry stored = limitAttributes(null, queue);
+        return isShared(stored) ? 0 : RouteTableSizeEstimator.of(stored) - RouteTableSizeEstimator.ofAttributes(stored);
+    }
+
+    private boolean isShared(TopicQueueEntry queue) {
         BrokerTopics topics = tables.topicQueueTable.topicsOf(queue.brokerName());
-        return topics != null && topics.has(queue) ? 0 : RouteTableSizeEstimator.of(queue);
+        return topics != null && topics.has(queue);
     }
 
     private Optional<LimitExceeded> checkBrokers(Broker broker, List<BrokerLiveInfo> removed) {
@@ -154,8 +180,7 @@ final class RouteTableQuota {
     boolean fitsIfAllIsNew(String brokerName, List<TopicConfig> topics) {
         long bytes = (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE) * topics.size();
         for (TopicConfig topic : topics) {
-            bytes +=
-                    RouteTableSizeEstimator.ofTopic(topic.topicName()) + RouteTableSizeEstimator.of(topic.attributes());
+            bytes += RouteTableSizeEstimator.ofTopic(topic.topicName());
         }
         return checkTopics(topics.size()).isEmpty()
                 && checkGroupTopics(brokerName, topics.size()).isEmpty()
@@ -176,11 +201,15 @@ final class RouteTableQuota {
     }
 
     private Optional<LimitExceeded> checkBytes(long added) {
-        return check("routeTablesMax", tables.bytes(), added, limits.bytes());
+        return check("routeTablesMax", routeBytes(), added, limits.bytes());
     }
 
     /** Returns the exceeded limit if these bytes do not fit into the tables, even with the memory reserve. */
     Optional<LimitExceeded> checkReserve(long added) {
-        return check("routeTablesMax", tables.bytes() - limits.bytes() / 4, added, limits.bytes());
+        return check("routeTablesMax", routeBytes() - limits.bytes() / 4, added, limits.bytes());
+    }
+
+    private long routeBytes() {
+        return tables.bytes() - tables.topicQueueTable.attributeBytes();
     }
 }

@@ -35,12 +35,14 @@ final class RouteTableSizeEstimator {
 
     /** Returns the size of a queue entry that no other topic of its broker has. */
     static long of(TopicQueueEntry queue) {
-        return DIFFERENT_QUEUE + of(queue.attributes());
+        return Math.max(DIFFERENT_QUEUE, ofAttributes(queue));
     }
 
-    static long of(TopicAttributes attributes) {
+    /** Returns the size of a queue entry if it has attributes, otherwise 0. Without them, it might be shared. */
+    static long ofAttributes(TopicQueueEntry queue) {
+        TopicAttributes attributes = queue.attributes();
         return (attributes.order() || !attributes.text().isEmpty())
-                ? ATTRIBUTES + TEXT + characters(attributes.text())
+                ? DIFFERENT_QUEUE + ATTRIBUTES + TEXT + characters(attributes.text())
                 : 0;
     }
 

@@ -371,7 +371,7 @@ final class RouteTransaction {
                             Collections.unmodifiableList(addedTopics), Collections.unmodifiableList(addedQueues)));
         }
         TopicEntry entry = tables.topicQueueTable.getOrAdd(topic, hash);
-        addedQueues.add(tables.topicQueueTable.put(entry, null, queue, version));
+        addedQueues.add(tables.topicQueueTable.put(entry, null, tables.quota.limitAttributes(null, queue), version));
         addedTopics.add(entry.topic());
     }
 
@@ -381,7 +381,8 @@ final class RouteTransaction {
      *
      * @param before the current queues on that broker; null if the broker does not have the topic
      */
-    void putQueue(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after) {
+    void putQueue(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry queue) {
+        TopicQueueEntry after = tables.quota.limitAttributes(before, queue);
         if (after.equals(before)) {
             return;
         }
@@ -402,7 +403,8 @@ final class RouteTransaction {
      * the tables. No edit is recorded.
      */
     void restoreQueue(String topic, TopicQueueEntry queue) {
-        tables.topicQueueTable.put(tables.topicQueueTable.getOrAdd(topic), null, queue, version);
+        TopicEntry entry = tables.topicQueueTable.getOrAdd(topic);
+        tables.topicQueueTable.put(entry, null, tables.quota.limitAttributes(null, queue), version);
     }
 
     /** Removes the queues and the mapping of a topic on a broker. Removes the topic too if no queues remain. */

@@ -30,6 +30,7 @@ final class TopicQueueTable {
     private long additions;
     private int restored;
     private long bytes;
+    private long attributeBytes;
 
     /** Returns the entry of a topic, or null if no broker has it. */
     @Nullable
@@ -107,6 +108,11 @@ final class TopicQueueTable {
         return bytes;
     }
 
+    /** Returns the part of {@link #bytes} that the queue entries with attributes need. */
+    long attributeBytes() {
+        return attributeBytes;
+    }
+
     // ---- changes, only for RouteTransaction
 
     /** Returns the entry of a topic. Creates an entry without queues if necessary; the caller must add queues. */
@@ -134,7 +140,7 @@ final class TopicQueueTable {
      */
     TopicQueueEntry put(TopicEntry entry, @Nullable TopicQueueEntry before, TopicQueueEntry after, long version) {
         BrokerTopics topics = byBroker.computeIfAbsent(after.brokerName(), name -> new BrokerTopics());
-        long previousBytes = topics.queueBytes();
+        countQueueBytes(topics, -1);
         TopicQueueEntry shared = topics.intern(entry.topic(), after);
         restored += shared.restored() ? 1 : 0;
         if (before == null) {
@@ -144,9 +150,15 @@ final class TopicQueueTable {
             topics.release(entry.topic(), before);
             restored -= before.restored() ? 1 : 0;
         }
-        bytes += topics.queueBytes() - previousBytes;
+        countQueueBytes(topics, 1);
         entry.set(queueLists.transition(entry.queues(), before, shared), version);
         return shared;
+    }
+
+    /** Adds the sizes of a group's queue entries to the totals ({@code sign} 1), or subtracts them (-1). */
+    private void countQueueBytes(BrokerTopics topics, int sign) {
+        bytes += sign * topics.queueBytes();
+        attributeBytes += sign * topics.attributeBytes();
     }
 
     /** Removes the queues of a topic on a broker group, and the topic if these are its last queues. */
@@ -155,9 +167,9 @@ final class TopicQueueTable {
         if (topics == null || !topics.entries().remove(entry)) {
             throw new IllegalStateException("topic index of the broker lacks the topic of these queues: " + removed);
         }
-        long previousBytes = topics.queueBytes();
+        countQueueBytes(topics, -1);
         topics.release(entry.topic(), removed);
-        bytes += topics.queueBytes() - previousBytes;
+        countQueueBytes(topics, 1);
         if (topics.entries().isEmpty()) {
             byBroker.remove(removed.brokerName());
         }
@@ -178,7 +190,7 @@ final class TopicQueueTable {
             if (topics != null) {
                 indexes.add(topics.entries());
                 rowCount += topics.entries().size();
-                bytes -= topics.queueBytes();
+                countQueueBytes(topics, -1);
             }
         }
         if (rowCount == 0) {
