@@ -14,7 +14,7 @@ import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.request.operation.AdminOperations;
-import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.incident.RemovalHistory;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;

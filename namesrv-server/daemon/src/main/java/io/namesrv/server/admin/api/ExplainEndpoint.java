@@ -26,7 +26,7 @@ import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.request.query.RouteQueryService;
 import io.namesrv.server.request.query.StartupGate;
 import io.namesrv.server.request.query.ZoneFilter;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViews;
 import java.time.Duration;

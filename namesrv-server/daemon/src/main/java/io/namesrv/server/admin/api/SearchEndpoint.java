@@ -6,7 +6,7 @@ import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import java.util.List;
 import java.util.stream.Stream;
 

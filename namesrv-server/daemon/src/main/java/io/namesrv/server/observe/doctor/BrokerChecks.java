@@ -15,7 +15,7 @@ import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.peer.directory.PeerView;
-import io.namesrv.server.route.change.MasterCrashes;
+import io.namesrv.server.route.incident.MasterCrashes;
 import io.netty.util.NetUtil;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Outage.Evidence;
 import io.namesrv.server.observe.layout.Outage.Kind;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.route.change.RememberedGroup;
-import io.namesrv.server.route.change.RememberedTopics;
+import io.namesrv.server.route.incident.RememberedGroup;
+import io.namesrv.server.route.incident.RememberedTopics;
 import java.util.Collection;
 import java.util.Optional;
 

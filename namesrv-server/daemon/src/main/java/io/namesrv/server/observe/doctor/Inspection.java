@@ -7,7 +7,7 @@ import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupStates;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Severity;
 import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.GroupStates;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

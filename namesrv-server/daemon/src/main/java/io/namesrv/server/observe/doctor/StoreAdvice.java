@@ -6,9 +6,9 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.route.change.RememberedGroup;
-import io.namesrv.server.route.change.RememberedRow.Status;
-import io.namesrv.server.route.change.RememberedTopics;
+import io.namesrv.server.route.incident.RememberedGroup;
+import io.namesrv.server.route.incident.RememberedRow.Status;
+import io.namesrv.server.route.incident.RememberedTopics;
 import java.util.List;
 import java.util.Optional;
 

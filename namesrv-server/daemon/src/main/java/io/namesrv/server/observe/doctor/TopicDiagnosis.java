@@ -21,7 +21,7 @@ import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.SendRules;
 import io.namesrv.server.route.change.RemovalReason;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

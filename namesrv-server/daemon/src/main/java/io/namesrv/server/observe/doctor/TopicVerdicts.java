@@ -23,7 +23,7 @@ import io.namesrv.server.observe.doctor.finding.Verdict;
 import io.namesrv.server.observe.layout.SendState;
 import io.namesrv.server.request.access.AddressAllowlists;
 import io.namesrv.server.request.access.Lockout;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import io.namesrv.server.route.view.AddressView;
 import io.namesrv.server.route.view.AddressViewsLoader;
 import io.netty.util.NetUtil;

@@ -10,7 +10,7 @@ import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.Placement;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.request.usage.AskedTopics;
 import io.namesrv.server.request.usage.QueriedTopics;
 import io.namesrv.server.request.usage.TopicUsage;
-import io.namesrv.server.route.change.RemovedTopics;
+import io.namesrv.server.route.incident.RemovedTopics;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.namesrv.server.request.usage;
 
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.request.usage.ConnectionUsage.Misses;
-import io.namesrv.server.route.change.RemovedTopics;
+import io.namesrv.server.route.incident.RemovedTopics;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

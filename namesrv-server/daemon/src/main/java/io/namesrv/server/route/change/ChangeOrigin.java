@@ -15,7 +15,7 @@ import java.util.Map;
  * @param closedConnections the remote addresses of the closed connections that caused the change
  */
 public record ChangeOrigin(String peer, Map<ConnectionId, String> closedConnections) {
-    ChangeOrigin(String peer) {
+    public ChangeOrigin(String peer) {
         this(peer, Map.of());
     }
 

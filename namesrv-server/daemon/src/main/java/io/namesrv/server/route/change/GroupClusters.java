@@ -8,12 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Finds the clusters of the broker groups in a route change, whose topic rows name only the group. */
-final class GroupClusters {
+public final class GroupClusters {
     private final RouteInfoManager routes;
     private final Map<String, String> removed = new HashMap<>();
     private final Map<String, String> registered = new HashMap<>();
 
-    GroupClusters(RouteChange change, RouteInfoManager routes) {
+    public GroupClusters(RouteChange change, RouteInfoManager routes) {
         this.routes = routes;
         for (RouteChange.Edit edit : change.edits()) {
             if (edit instanceof GroupEdit group && group.after().isEmpty()) {
@@ -23,12 +23,12 @@ final class GroupClusters {
     }
 
     /** Returns the cluster of each group that the change has removed. */
-    Map<String, String> removed() {
+    public Map<String, String> removed() {
         return removed;
     }
 
     /** Returns the cluster of a group; empty if a later change has already removed the group. */
-    String of(String group) {
+    public String of(String group) {
         String cluster = removed.get(group);
         return cluster != null ? cluster : registered.computeIfAbsent(group, this::lookUp);
     }

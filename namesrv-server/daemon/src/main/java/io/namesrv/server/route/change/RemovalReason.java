@@ -20,11 +20,11 @@ public enum RemovalReason implements Labeled {
     /** The master has registered as a slave. */
     DEMOTED;
 
-    static Optional<RemovalReason> of(EventDetails event) {
+    public static Optional<RemovalReason> of(EventDetails event) {
         return Optional.ofNullable(event.reason()).flatMap(RemovalReason::find);
     }
 
-    static RemovalReason parse(String label) {
+    public static RemovalReason parse(String label) {
         return find(label).orElseThrow(() -> new IllegalArgumentException("unknown reason of a removal"));
     }
 
@@ -35,18 +35,27 @@ public enum RemovalReason implements Labeled {
     }
 
     /** Returns why a change has removed a broker, and with the last broker the topics of its group. */
-    static RemovalReason ofBroker(Cause cause) {
+    public static RemovalReason ofBroker(Cause cause) {
         return switch (cause) {
             case EXPIRED -> EVICTED;
             case STOPPED -> STOPPED;
             case CONNECTION_CLOSED -> CONNECTION_CLOSED;
             case UNREGISTER -> UNREGISTERED;
-            default -> NO_LONGER_REGISTERED;
+            case REGISTER,
+                    RECOVERED,
+                    RESTORED,
+                    PERM_WIPED,
+                    PERM_ADDED,
+                    TOPIC_REGISTERED,
+                    TOPIC_DELETED,
+                    KV_CHANGED,
+                    ORDER_CONFIG,
+                    WRITE_STOP -> NO_LONGER_REGISTERED;
         };
     }
 
     /** Returns why a change has removed a single topic from a group. */
-    static RemovalReason ofTopic(Cause cause) {
+    public static RemovalReason ofTopic(Cause cause) {
         return cause == Cause.TOPIC_DELETED ? DELETED : NO_LONGER_REGISTERED;
     }
 

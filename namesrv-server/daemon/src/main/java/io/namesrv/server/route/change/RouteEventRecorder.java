@@ -3,6 +3,7 @@ package io.namesrv.server.route.change;
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MinBrokerIdChange;
+import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -40,6 +41,13 @@ import java.util.stream.Stream;
  * same type contains the number of omitted topics.
  */
 public final class RouteEventRecorder implements RouteChangePublisher.Listener {
+    /** Decides whether the removal of a broker is planned work. The event of the removal stores the result. */
+    @FunctionalInterface
+    public interface ServiceStates {
+        /** @param wasDrained whether the change that the caller describes has ended a drain */
+        boolean isOutOfService(String group, boolean wasDrained);
+    }
+
     /** The maximum number of topic events per change. */
     private static final int TOPICS_MAX = 100;
 
@@ -57,14 +65,14 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
 
     private final EventLog eventLog;
     private final RouteInfoManager routes;
-    private final PlannedWork plannedWork;
+    private final ServiceStates serviceStates;
     private final MonotonicClock clock;
 
     public RouteEventRecorder(
-            EventLog eventLog, RouteInfoManager routes, PlannedWork plannedWork, MonotonicClock clock) {
+            EventLog eventLog, RouteInfoManager routes, ServiceStates serviceStates, MonotonicClock clock) {
         this.eventLog = eventLog;
         this.routes = routes;
-        this.plannedWork = plannedWork;
+        this.serviceStates = serviceStates;
         this.clock = clock;
     }
 
@@ -174,7 +182,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 event = event.because(RemovalReason.DEMOTED.label());
             }
             boolean outOfService = event.reason() != null
-                    && plannedWork.isOutOfService(broker.brokerName(), endsDrainOf(broker.brokerName()));
+                    && serviceStates.isOutOfService(broker.brokerName(), endsDrainOf(broker.brokerName()));
             Instant lastSeen = event.kind() == EventType.BROKER_EVICTED
                     ? eventLog.now().minusMillis(broker.silentMillis(clock.millis()))
                     : null;
@@ -208,7 +216,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             Set<QueueEdit> rows = new LinkedHashSet<>();
             for (int i = 0; i < removal.topics().size() && rows.size() < namedTopicsMax; i++) {
                 String topic = removal.topics().get(i);
-                if (!RemovedTopics.isUnavailable(routes, topic)) {
+                if (!isUnavailable(topic)) {
                     continue;
                 }
                 for (TopicQueueEntry entry : removal.queues().get(i)) {
@@ -219,6 +227,15 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
             }
             rows.addAll(removal.rows(TOPICS_MAX));
             return List.copyOf(rows);
+        }
+
+        /** Returns whether an application's topic has lost all groups that declare it readable and writable. */
+        private boolean isUnavailable(String topic) {
+            int both = PermName.READ | PermName.WRITE;
+            return TopicKind.of(topic) == TopicKind.NORMAL
+                    && routes.topic(topic).stream()
+                            .flatMap(state -> state.queues().stream())
+                            .noneMatch(entry -> (entry.basePerm() & both) == both);
         }
 
         private boolean isApplicationTopic(String topic, String broker) {
@@ -359,17 +376,17 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
                 return EventDetails.of(
                         EventType.BROKER_EVICTED, Phrase.of("neither registered nor confirmed by a peer"));
             }
-            return switch (cause) {
+            return switch (RemovalReason.ofBroker(cause)) {
                 case CONNECTION_CLOSED ->
                     EventDetails.of(EventType.BROKER_CONNECTION_CLOSED, Phrase.of("connection closed"));
-                case EXPIRED -> EventDetails.of(EventType.BROKER_EVICTED, Phrase.of("no heartbeat within the timeout"));
+                case EVICTED -> EventDetails.of(EventType.BROKER_EVICTED, Phrase.of("no heartbeat within the timeout"));
                 case STOPPED ->
                     EventDetails.of(
                             EventType.BROKER_EVICTED,
                             Phrase.of("stopped before this server started, its port is closed"));
-                case UNREGISTER ->
+                case UNREGISTERED ->
                     EventDetails.of(EventType.BROKER_UNREGISTERED, Phrase.of("unregistered by the broker"));
-                default ->
+                case NO_LONGER_REGISTERED, DELETED, DEMOTED ->
                     EventDetails.of(EventType.BROKER_UNREGISTERED, Phrase.of("replaced by another registration"));
             };
         }

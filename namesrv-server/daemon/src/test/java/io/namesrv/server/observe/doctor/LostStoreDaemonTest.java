@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.remoting.protocol.RequestCode;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import io.namesrv.server.support.TestBroker.Topic;

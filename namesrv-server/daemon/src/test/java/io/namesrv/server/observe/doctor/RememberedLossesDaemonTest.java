@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.json.RecordJson;
-import io.namesrv.server.route.change.StoredLosses;
+import io.namesrv.server.route.incident.StoredLosses;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
 import java.io.IOException;

@@ -23,7 +23,7 @@ import io.namesrv.server.observe.status.ConnectionStatsCache;
 import io.namesrv.server.request.access.Lockouts;
 import io.namesrv.server.request.registration.RegistrationAnomalies;
 import io.namesrv.server.request.usage.TopicUsage;
-import io.namesrv.server.route.change.RemovalHistory;
+import io.namesrv.server.route.incident.RemovalHistory;
 import io.namesrv.server.route.liveness.SilenceMonitor;
 import io.namesrv.server.route.view.AddressViews;
 import java.time.Clock;

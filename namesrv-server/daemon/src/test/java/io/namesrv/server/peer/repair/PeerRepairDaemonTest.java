@@ -13,7 +13,7 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.event.EventType;
-import io.namesrv.server.route.change.RememberedGroup;
+import io.namesrv.server.route.incident.RememberedGroup;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.ManualJobs;

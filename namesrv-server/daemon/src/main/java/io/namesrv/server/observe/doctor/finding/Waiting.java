@@ -5,7 +5,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.GroupStates;
 import io.namesrv.server.observe.layout.Outage;
-import io.namesrv.server.route.change.RememberedGroup;
+import io.namesrv.server.route.incident.RememberedGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
-import static io.namesrv.server.route.change.SharedNames.ORDER;
+import static io.namesrv.server.route.incident.SharedNames.ORDER;
 
-import io.namesrv.server.route.change.RememberedRow.Status;
+import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;

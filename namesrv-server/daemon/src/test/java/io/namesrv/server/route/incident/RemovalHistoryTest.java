@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import static io.namesrv.core.testing.TestRoutes.over;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,8 +21,11 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.TestRoutes;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.change.ChangeOrigin;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.change.RouteEventRecorder;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

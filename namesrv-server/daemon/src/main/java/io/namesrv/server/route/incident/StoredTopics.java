@@ -1,11 +1,11 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
-import io.namesrv.server.route.change.RememberedRow.Status;
+import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.EarlierTopics;
@@ -6,8 +6,9 @@ import io.namesrv.core.data.MasterTable;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.TopicKinds;
-import io.namesrv.server.route.change.RememberedRow.Status;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.incident.RememberedRow.Status;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,9 +1,10 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.json.RecordJson;
-import io.namesrv.server.route.change.RememberedRow.Status;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,6 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.EarlierTopics;
-import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.Edit;
@@ -17,7 +16,11 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.change.RememberedRow.Status;
+import io.namesrv.server.route.change.ChangeOrigin;
+import io.namesrv.server.route.change.GroupClusters;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -298,15 +301,6 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
 
     private static Instant latestTime(Collection<RemovedQueues> removals, Instant minimum) {
         return removals.stream().map(RemovedQueues::at).reduce(minimum, BinaryOperator.maxBy(Instant::compareTo));
-    }
-
-    /** Returns whether an application's topic has lost all groups that declare it readable and writable. */
-    static boolean isUnavailable(RouteInfoManager routes, String topic) {
-        int both = PermName.READ | PermName.WRITE;
-        return TopicKind.of(topic) == TopicKind.NORMAL
-                && routes.topic(topic).stream()
-                        .flatMap(state -> state.queues().stream())
-                        .noneMatch(entry -> (entry.basePerm() & both) == both);
     }
 
     /**

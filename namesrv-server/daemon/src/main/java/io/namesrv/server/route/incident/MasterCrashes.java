@@ -1,7 +1,8 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

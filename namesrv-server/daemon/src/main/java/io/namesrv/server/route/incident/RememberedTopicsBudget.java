@@ -1,6 +1,6 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
-import io.namesrv.server.route.change.RememberedRow.Status;
+import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.server.event.Event;
@@ -6,7 +6,8 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
+import io.namesrv.server.route.change.RouteEventRecorder;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.function.Predicate;
  * its brokers is then no accident, however they leave. A drain that follows the failure of the master does not count.
  * Thread-safe.
  */
-public final class PlannedWork {
+public final class PlannedWork implements RouteEventRecorder.ServiceStates {
 
     private static final String DRAINED_AFTER_FAILURE = "drained_after_failure";
 
@@ -39,11 +40,8 @@ public final class PlannedWork {
         eventLog.addListener(EventType.PERM_WIPED, this::onDrain);
     }
 
-    /**
-     * Returns whether a group is out of service. If its master is lost, the state at the time of that loss counts.
-     *
-     * @param wasDrained whether the change that the caller describes has ended a drain
-     */
+    /** Returns whether a group is out of service. If its master is lost, the state at the time of that loss counts. */
+    @Override
     public boolean isOutOfService(String group, boolean wasDrained) {
         return groupsOutOfService(wasDrained).test(group);
     }

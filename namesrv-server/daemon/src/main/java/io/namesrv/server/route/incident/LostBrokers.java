@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.MasterAddress;
@@ -9,6 +9,9 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
+import io.namesrv.server.route.change.ChangeOrigin;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

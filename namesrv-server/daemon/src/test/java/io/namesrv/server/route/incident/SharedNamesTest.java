@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import static java.util.function.Predicate.not;
 import static org.assertj.core.api.Assertions.assertThat;

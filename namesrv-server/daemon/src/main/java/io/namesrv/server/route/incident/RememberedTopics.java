@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.EarlierTopics;
@@ -8,10 +8,13 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.server.route.change.RememberedGroup.Comparison;
-import io.namesrv.server.route.change.RememberedGroup.Removal;
-import io.namesrv.server.route.change.RememberedRow.Status;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.change.ChangeOrigin;
+import io.namesrv.server.route.change.RemovalReason;
+import io.namesrv.server.route.change.RouteChangePublisher;
+import io.namesrv.server.route.incident.RememberedGroup.Comparison;
+import io.namesrv.server.route.incident.RememberedGroup.Removal;
+import io.namesrv.server.route.incident.RememberedRow.Status;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

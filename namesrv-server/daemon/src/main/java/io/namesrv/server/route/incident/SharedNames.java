@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import java.util.AbstractList;
 import java.util.ArrayList;

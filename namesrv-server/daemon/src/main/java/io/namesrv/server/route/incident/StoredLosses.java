@@ -1,7 +1,8 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.server.event.Event;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.route.change.RemovalReason;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

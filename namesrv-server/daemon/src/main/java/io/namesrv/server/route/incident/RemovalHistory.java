@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.route.RouteInfoManager;
@@ -8,9 +8,9 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.change.LostBrokers.LostBroker;
-import io.namesrv.server.route.change.RememberedRow.Status;
-import io.namesrv.server.route.change.RemovedTopics.RemovedQueues;
+import io.namesrv.server.route.incident.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.RememberedRow.Status;
+import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;

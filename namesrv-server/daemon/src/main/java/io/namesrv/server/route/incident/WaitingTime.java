@@ -1,4 +1,4 @@
-package io.namesrv.server.route.change;
+package io.namesrv.server.route.incident;
 
 import io.namesrv.core.MonotonicClock;
 import io.namesrv.core.data.Lease;
