@@ -90,14 +90,16 @@ final class KVComparator {
     static List<Difference> compare(String namespace, Map<String, SortedMap<String, String>> tables) {
         SortedSet<String> keys = new TreeSet<>();
         tables.values().forEach(table -> keys.addAll(table.keySet()));
-        if (!keys.isEmpty() && tables.values().stream().anyMatch(Map::isEmpty)) {
+        List<SortedMap<String, String>> present =
+                tables.values().stream().filter(table -> !table.isEmpty()).toList();
+        List<Difference> differences = new ArrayList<>();
+        if (!present.isEmpty() && present.size() < tables.size()) {
             Map<String, Phrase> sizes = new LinkedHashMap<>();
             tables.forEach((server, table) -> sizes.put(server, describeSize(table.size())));
-            return List.of(Difference.of(DifferenceKind.KV, Phrase.of("namespace {}", namespace), sizes));
+            differences.add(Difference.of(DifferenceKind.KV, Phrase.of("namespace {}", namespace), sizes));
         }
-        List<Difference> differences = new ArrayList<>();
         for (String key : keys) {
-            if (tables.values().stream().map(table -> table.get(key)).distinct().count() > 1) {
+            if (present.stream().map(table -> table.get(key)).distinct().count() > 1) {
                 List<String> all = tables.values().stream()
                         .map(table -> table.getOrDefault(key, ""))
                         .toList();

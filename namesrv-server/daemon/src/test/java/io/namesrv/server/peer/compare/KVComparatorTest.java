@@ -36,6 +36,21 @@ class KVComparatorTest {
     }
 
     @Test
+    void keys_of_the_other_servers_are_compared_if_one_lacks_the_namespace() {
+        Map<String, SortedMap<String, String>> tables = new TreeMap<>(Map.of(
+                "ns1", new TreeMap<>(Map.of("k1", "v", "k2", "same", "k3", "x")),
+                "ns2", new TreeMap<>(Map.of("k1", "w", "k2", "same")),
+                "ns3", new TreeMap<>()));
+
+        assertThat(KVComparator.compare("NS", tables))
+                .map(Difference::text)
+                .containsExactly(
+                        "namespace NS: 3 keys at ns1; 2 keys at ns2; missing at ns3",
+                        "NS/k1: \"v\" at ns1; \"w\" at ns2; missing at ns3",
+                        "NS/k3: \"x\" at ns1; missing at ns2, ns3");
+    }
+
+    @Test
     void long_values_with_different_ends_have_different_descriptions() {
         String start = "x".repeat(5_000);
 
