@@ -1,5 +1,6 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.core.data.QueueData;
 import io.namesrv.server.admin.api.BrokerEndpoints.Broker;
 import io.namesrv.server.admin.api.BrokerEndpoints.BrokerPage;
 import io.namesrv.server.admin.api.TopicEndpoints;
@@ -37,29 +38,41 @@ final class AdminPortFacts implements ServerFacts {
     /** Returns a source that uses the first of these clients that reaches the server. */
     static Source sourceOf(List<AdminClient> clients) {
         return new Source() {
+            private volatile boolean responded;
+
             @Override
             public String name() {
                 return "the name server";
             }
 
             @Override
+            public boolean hasResponded() {
+                return responded;
+            }
+
+            @Override
             public ServerFacts read() throws UnavailableException {
                 for (AdminClient client : clients.subList(0, clients.size() - 1)) {
                     try {
-                        return ofReadyServer(client);
+                        return readFrom(client);
                     } catch (UnavailableException e) {
                         if (e.kind() != Kind.NO_RESPONSE) {
                             throw e;
                         }
                     }
                 }
-                return ofReadyServer(clients.getLast());
+                return readFrom(clients.getLast());
+            }
+
+            private ServerFacts readFrom(AdminClient client) throws UnavailableException {
+                Response readiness = query(() -> client.get("/readyz"));
+                responded = true;
+                return ofReadyServer(client, readiness);
             }
         };
     }
 
-    private static ServerFacts ofReadyServer(AdminClient client) throws UnavailableException {
-        Response readiness = query(() -> client.get("/readyz"));
+    private static ServerFacts ofReadyServer(AdminClient client, Response readiness) throws UnavailableException {
         if (readiness.isSuccessful()) {
             return new AdminPortFacts(client);
         } else if (readiness.isDenial()) {
@@ -134,7 +147,7 @@ final class AdminPortFacts implements ServerFacts {
             return new Route(
                     RecordJson.read(client.parse(response.body()), TopicEndpoints.Route.class).queues().stream()
                             .map(queues ->
-                                    new Queues(queues.broker(), queues.write(), queues.perm(), !queues.unregistered()))
+                                    Route.entryOf(new QueueData(queues.broker(), queues.read(), queues.write(), queues.perm(), queues.sysFlag()), !queues.unregistered()))
                             .toList(),
                     "no writable queue");
         });

@@ -38,7 +38,13 @@ final class NamesrvPortFacts implements ServerFacts {
         this.knowsMasters = knowsMasters;
     }
 
-    static Source sourceOf(ServerProbe probe) {
+    /**
+     * Returns a source that queries one server.
+     *
+     * @param needsReadiness if false, any server that responds has facts, which name no brokers. It accepts registrations,
+     *     and its readiness can depend on them.
+     */
+    static Source sourceOf(ServerProbe probe, boolean needsReadiness) {
         return new Source() {
             @Override
             public String name() {
@@ -47,14 +53,20 @@ final class NamesrvPortFacts implements ServerFacts {
 
             @Override
             public ServerFacts read() throws UnavailableException {
-                return ofReadyServer(probe);
+                ClusterInfo clusters = await(probe.lookUpHost().thenCompose(_ -> probe.clusterInfo()), Kind.NO_RESPONSE);
+                return needsReadiness
+                        ? ofReadyServer(probe.peer(), clusters)
+                        : new NamesrvPortFacts(probe.peer(), new Body(List.of(), List.of(), List.of(), List.of()), false);
+            }
+
+            @Override
+            public boolean hasResponded() {
+                return probe.reached();
             }
         };
     }
 
-    private static ServerFacts ofReadyServer(ServerProbe probe) throws UnavailableException {
-        ClusterInfo clusters = await(probe.lookUpHost().thenCompose(_ -> probe.clusterInfo()), Kind.NO_RESPONSE);
-        PeerClient server = probe.peer();
+    private static ServerFacts ofReadyServer(PeerClient server, ClusterInfo clusters) throws UnavailableException {
         Optional<Body> reported = await(ReadinessQuery.send(server));
         if (reported.isEmpty()) {
             await(findRoute(server, TopicKind.AUTO_CREATE_TOPIC)); // fails during needWaitForService
@@ -105,11 +117,7 @@ final class NamesrvPortFacts implements ServerFacts {
                 : _ -> true;
         return new Route(
                 queues.stream()
-                        .map(data -> new Queues(
-                                data.brokerName(),
-                                data.writeQueueNums(),
-                                data.perm(),
-                                hasTopic.test(data.brokerName())))
+                        .map(data -> Route.entryOf(data, hasTopic.test(data.brokerName())))
                         .toList(),
                 "no route for this topic");
     }

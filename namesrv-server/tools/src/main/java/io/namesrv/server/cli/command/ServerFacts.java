@@ -1,5 +1,9 @@
 package io.namesrv.server.cli.command;
 
+import io.namesrv.core.data.Omission;
+import io.namesrv.core.data.QueueData;
+import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Listed;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Member;
 import java.util.List;
@@ -12,6 +16,9 @@ interface ServerFacts {
         String name();
 
         ServerFacts read() throws UnavailableException;
+
+        /** Returns whether the server has responded to any query so far. Thread-safe. */
+        boolean hasResponded();
     }
 
     /** Thrown if a server provides no facts. */
@@ -35,11 +42,14 @@ interface ServerFacts {
         }
     }
 
-    /** The queues of a topic on one group. {@code registered} tells whether the group's master has the topic. */
-    record Queues(String group, int write, int perm, boolean registered) {}
-
     /** The route of a topic. Without queues, {@code absence} is the reason. */
-    record Route(List<Queues> queues, String absence) {}
+    record Route(List<TopicQueueEntry> queues, String absence) {
+        /** Returns the entry of queues in a route. {@code registered} tells whether the group's master has the topic. */
+        static TopicQueueEntry entryOf(QueueData queues, boolean registered) {
+            return new TopicQueueEntry(queues, PermOverride.NONE)
+                    .withOmission(registered ? Omission.NONE : Omission.AWAITED, false);
+        }
+    }
 
     List<Listed> brokers() throws UnavailableException;
 

@@ -4,6 +4,7 @@ import io.namesrv.remoting.UserText;
 import io.namesrv.server.cli.command.ServerFacts.Source;
 import io.namesrv.server.cli.command.ServerFacts.UnavailableException;
 import io.namesrv.server.cli.command.WaitCondition.Goal;
+import io.namesrv.server.cli.command.WaitCondition.Result;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.ClientTopicRules;
 import io.namesrv.server.peer.compare.ServerProbe;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -25,6 +27,10 @@ import picocli.CommandLine.Option;
 /** The command {@code wait}: blocks until the name server is ready and has the required brokers and topics. */
 public final class WaitCommand extends AdminClientCommand {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The time after the timeout at which the last check is abandoned. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
     private static final int TIMEOUT_MAX_SECONDS = 86_400;
     private static final int BRIEF_LINES_MAX = 10;
 
@@ -40,7 +46,7 @@ public final class WaitCommand extends AdminClientCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
-    @Option(names = "--masters", paramLabel = "N", description = "wait for N masters; with 0, only for the name server")
+    @Option(names = "--masters", paramLabel = "N", description = "wait for N masters; with 0, only for the name server, which with -n need not be ready")
     private Optional<Integer> masters = Optional.empty();
 
     @Option(
@@ -66,11 +72,12 @@ public final class WaitCommand extends AdminClientCommand {
      * The result of one check of all servers.
      *
      * @param missing what the servers that respond still lack
+     * @param warnings what the servers report without a reason to wait
      * @param silent a line for each server that does not respond
      * @param responding the number of servers that respond
      * @param ready the number of servers that are ready
      */
-    private record Check(List<String> missing, List<String> silent, int responding, int ready) {
+    private record Check(List<String> missing, List<String> warnings, List<String> silent, int responding, int ready) {
         boolean isMet() {
             return responding > 0 && missing.isEmpty();
         }
@@ -92,13 +99,13 @@ public final class WaitCommand extends AdminClientCommand {
             if (!connection.toArguments().isEmpty()) {
                 throw new CliException(connection.toArguments().getFirst() + " needs -n");
             }
-            return await(goal, List.of(AdminPortFacts.sourceOf(clients(goal.needsOnlyReadiness()))));
+            return await(goal, List.of(AdminPortFacts.sourceOf(clients(goal.needsOnlyServer()))));
         } else if (hasAdminOptions()) {
             throw new CliException("-n cannot be combined with --admin, --token or -c");
         }
         List<ServerProbe> probes = openProbes();
         try {
-            return await(goal, probes.stream().map(NamesrvPortFacts::sourceOf).toList());
+            return await(goal, probes.stream().map(probe -> NamesrvPortFacts.sourceOf(probe, !goal.needsOnlyServer())).toList());
         } finally {
             probes.forEach(ServerProbe::close);
         }
@@ -124,12 +131,14 @@ public final class WaitCommand extends AdminClientCommand {
         boolean last = timeout == 0;
         String shown = "";
         while (true) {
-            Check check = checkAll(conditions, last);
+            long limitNanos = timeout == 0 ? Long.MAX_VALUE : deadline + GRACE.toNanos() - System.nanoTime();
+            Check check = checkAll(conditions, last, limitNanos);
             if (check.isMet()) {
+                check.warnings().forEach(line -> terminal().error("warning: " + line));
                 printSilent(check);
                 terminal().line("ready");
                 return ExitCode.SUCCESS;
-            } else if (last) {
+            } else if (last || System.nanoTime() - deadline > INTERVAL.toNanos()) {
                 printTimeout(check);
                 return check.responding() == 0 ? ExitCode.UNREACHABLE : ExitCode.FAILURE;
             }
@@ -137,7 +146,8 @@ public final class WaitCommand extends AdminClientCommand {
                 shown = check.summary();
                 terminal().error("waiting for " + shown);
             }
-            last = !cliContext.sleeper().sleep(INTERVAL) || System.nanoTime() - deadline >= 0;
+            long pauseNanos = Math.clamp(deadline - System.nanoTime(), 0, INTERVAL.toNanos());
+            last = !cliContext.sleeper().sleep(Duration.ofNanos(pauseNanos)) || System.nanoTime() - deadline >= 0;
         }
     }
 
@@ -177,25 +187,40 @@ public final class WaitCommand extends AdminClientCommand {
     /**
      * Queries each server once. A server that does not respond can still start.
      *
+     * @param limitNanos the time after which the queries are abandoned
      * @throws CliException if a server denies access
      */
-    private Check checkAll(Map<Source, WaitCondition> conditions, boolean last) throws CliException {
-        Map<Source, Future<List<String>>> results = new LinkedHashMap<>();
+    private Check checkAll(Map<Source, WaitCondition> conditions, boolean last, long limitNanos) throws CliException {
+        List<Source> sources = List.copyOf(conditions.keySet());
+        List<Callable<Result>> checks = new ArrayList<>();
+        conditions.forEach((source, condition) -> checks.add(() -> condition.check(source.read(), last)));
+        List<Future<Result>> results;
         // In parallel, so that the timeouts of several dead servers do not add up.
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            conditions.forEach((source, condition) ->
-                    results.put(source, threads.submit(() -> condition.check(source.read(), last))));
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try {
+            results = threads.invokeAll(checks, limitNanos, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CliException("interrupted");
+        } finally {
+            threads.shutdown(); // close() would wait for the abandoned queries
         }
         List<String> missing = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         List<String> silent = new ArrayList<>();
         int ready = 0;
-        for (Map.Entry<Source, Future<List<String>>> entry : results.entrySet()) {
-            String name = entry.getKey().name();
-            Future<List<String>> result = entry.getValue();
+        for (int i = 0; i < sources.size(); i++) {
+            String name = sources.get(i).name();
+            Future<Result> result = results.get(i);
             if (result.state() == Future.State.SUCCESS) {
                 ready++;
-                result.resultNow()
-                        .forEach(item -> missing.add(results.size() > 1 ? item + " (at " + name + ")" : item));
+                String place = sources.size() > 1 ? " (at " + name + ")" : "";
+                result.resultNow().missing().forEach(item -> missing.add(item + place));
+                result.resultNow().warnings().forEach(item -> warnings.add(item + place));
+            } else if (result.isCancelled() && sources.get(i).hasResponded()) {
+                missing.add(name + ": has not responded to all queries in time");
+            } else if (result.isCancelled()) {
+                silent.add(name + ": no response in time");
             } else if (result.exceptionNow() instanceof UnavailableException e) {
                 String line = name + ": " + e.getMessage();
                 switch (e.kind()) {
@@ -207,7 +232,7 @@ public final class WaitCommand extends AdminClientCommand {
                 throw new IllegalStateException("cannot check " + name, result.exceptionNow());
             }
         }
-        return new Check(missing, silent, results.size() - silent.size(), ready);
+        return new Check(missing, warnings, silent, results.size() - silent.size(), ready);
     }
 
     private void printSilent(Check check) {

@@ -1,19 +1,24 @@
 package io.namesrv.server.cli.command;
 
 import io.namesrv.core.Plurals;
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.BrokerState;
 import io.namesrv.core.data.MasterAddress;
-import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.SendTarget;
+import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.remoting.UserText;
 import io.namesrv.server.cli.command.ServerFacts.UnavailableException;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Listed;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The brokers and topics for which {@link WaitCommand} waits at one server. Only a broker that is {@code ALIVE} counts,
@@ -29,10 +34,18 @@ final class WaitCondition {
     record Goal(int masters, List<String> brokers, List<String> topics, boolean awaitsRestored) {
         static final Goal START = new Goal(1, List.of(), List.of(), true);
 
-        boolean needsOnlyReadiness() {
+        boolean needsOnlyServer() {
             return masters == 0 && brokers.isEmpty() && topics.isEmpty();
         }
     }
+
+    /**
+     * The result of a check.
+     *
+     * @param missing a description of each missing item
+     * @param warnings a line for each master that tools find in the list of clusters, although it may be dead
+     */
+    record Result(List<String> missing, List<String> warnings) {}
 
     /** A broker keeps its address, but can change its ID. */
     private record Identity(String group, String address) {
@@ -51,20 +64,27 @@ final class WaitCondition {
     }
 
     /**
-     * Returns a description of each missing item.
+     * Compares the facts with the goal.
      *
      * @param allTopics whether to continue after the first missing topic. For each topic without a route, the admin
      *     server searches all topics for similar names.
      */
-    List<String> check(ServerFacts facts, boolean allTopics) throws UnavailableException {
-        if (goal.needsOnlyReadiness()) {
-            return List.of();
+    Result check(ServerFacts facts, boolean allTopics) throws UnavailableException {
+        if (goal.needsOnlyServer()) {
+            return new Result(List.of(), List.of());
         }
         List<Listed> listed = facts.brokers();
-        Set<String> groupsWithMaster = listed.stream()
-                .filter(broker -> isAlive(broker) && broker.member().id() == MasterAddress.ID)
-                .map(broker -> broker.member().group())
-                .collect(Collectors.toSet());
+        Map<String, BrokerData> groupsWithMaster = new HashMap<>();
+        List<String> warnings = new ArrayList<>();
+        for (Listed broker : listed) {
+            Member member = broker.member();
+            if (member.id() == MasterAddress.ID && isAlive(broker)) {
+                SortedMap<Long, String> addresses = new TreeMap<>(Map.of(MasterAddress.ID, member.address()));
+                groupsWithMaster.put(member.group(), new BrokerData("", member.group(), addresses, false, ""));
+            } else if (member.id() == MasterAddress.ID) {
+                warnings.add("the master " + member.name() + " at " + member.address() + " may be dead: " + describeState(broker));
+            }
+        }
         List<String> missing = new ArrayList<>();
         if (goal.awaitsRestored()) {
             missing.addAll(checkRestored(listed, facts.lost()));
@@ -87,7 +107,7 @@ final class WaitCondition {
         if (goal.awaitsRestored() && missing.isEmpty()) {
             facts.awaited().forEach(name -> missing.add(name + ": not registered since the start"));
         }
-        return List.copyOf(missing);
+        return new Result(List.copyOf(missing), List.copyOf(warnings));
     }
 
     private List<String> checkRestored(List<Listed> listed, List<Member> lost) {
@@ -128,25 +148,23 @@ final class WaitCondition {
     }
 
     /** Returns why producers cannot send to a topic; empty if they can. */
-    private static Optional<String> checkTopic(ServerFacts.Route route, Set<String> groupsWithMaster) {
-        if (route.queues().isEmpty()) {
-            return Optional.of(route.absence());
+    private static Optional<String> checkTopic(ServerFacts.Route route, Map<String, BrokerData> groupsWithMaster) {
+        String reason = route.queues().isEmpty() ? route.absence() : "no writable queue";
+        List<String> withoutTopic = new ArrayList<>();
+        for (TopicQueueEntry entry : route.queues()) {
+            // The permissions in routes already include the drains.
+            SendTarget target = new SendTarget(groupsWithMaster.get(entry.brokerName()), false);
+            if (target.surelyTakesSends(entry)) {
+                return Optional.empty();
+            } else if (target.getsSends(entry)) {
+                withoutTopic.add(entry.brokerName());
+            } else if (target.writeQueues(entry) > 0) {
+                reason = "no group with a writable queue has a registered master";
+            }
         }
-        List<ServerFacts.Queues> writable = route.queues().stream()
-                .filter(queues -> queues.write() > 0 && (queues.perm() & PermName.WRITE) != 0)
-                .toList();
-        List<ServerFacts.Queues> withMaster = writable.stream()
-                .filter(queues -> groupsWithMaster.contains(queues.group()))
-                .toList();
-        if (writable.isEmpty()) {
-            return Optional.of("no writable queue");
-        } else if (withMaster.isEmpty()) {
-            return Optional.of("no group with a writable queue has a registered master");
-        }
-        return withMaster.stream().anyMatch(ServerFacts.Queues::registered)
-                ? Optional.empty()
-                : Optional.of("in the routes, but the master of "
-                        + withMaster.getFirst().group() + " has not registered it");
+        return Optional.of(withoutTopic.isEmpty()
+                ? reason
+                : "in the routes, but the master of " + withoutTopic.getFirst() + " has not registered it");
     }
 
     private static boolean isAlive(Listed broker) {

@@ -239,6 +239,57 @@ class WaitDaemonTest {
     }
 
     @Test
+    void broker_does_not_wait_until_route_queries_are_accepted() throws Exception {
+        daemon.with("needWaitForService", true).restart();
+
+        assertThat(checkOnce("-n", daemon.address(), "--masters", "0")).isEqualTo(READY);
+        assertThat(checkOnce("--masters", "0").exitCode()).isOne();
+    }
+
+    @Test
+    void broker_does_not_wait_for_a_new_server_to_have_brokers() throws Exception {
+        other.with("enableAllTopicList", false).restart(); // so that the new server cannot load its routes
+        other.register(TestBroker.master());
+        daemon.with("comparePeers", other.address()).restart();
+        await().until(() -> checkOnce("--masters", "0").err().contains("no broker is registered here"));
+
+        assertThat(checkOnce("-n", daemon.address(), "--masters", "0")).isEqualTo(READY);
+    }
+
+    @Test
+    void restored_master_is_named_but_delays_nothing() throws Exception {
+        daemon.register(TestBroker.numbered(1), TestBroker.numbered(2));
+        daemon.restart();
+        daemon.register(TestBroker.numbered(1));
+
+        assertThat(check("--masters", "1"))
+                .isEqualTo(new Result(
+                        0, "ready\n", "warning: the master b2/0 at 10.1.0.3:10911 may be dead: " + RESTORED + "\n"));
+    }
+
+    /** The requests time out long after the command. A server that has responded is not skipped. */
+    @Test
+    void timeout_ends_a_check_that_is_still_running() throws Exception {
+        daemon.register(TestBroker.master());
+        try (FakeNamesrv dead = FakeNamesrv.unresponsive();
+                FakeNamesrv slow = FakeNamesrv.unresponsive()
+                        .respondWith(request -> "t1".equals(request.extFields().get("topic"))
+                                ? new CompletableFuture<>()
+                                : CompletableFuture.completedFuture(daemon.respondTo(request)))) {
+            String all = daemon.address() + ";" + slow.address() + ";" + dead.address();
+
+            Result result = new CliInvocation(daemon.home())
+                    .run("wait", "-n", all, "--topic", "t1", "--timeout", "3", "--request-timeout", "20");
+
+            assertThat(result).isEqualTo(new Result(1, "", """
+                    timed out after 3 s while waiting for:
+                      %s: has not responded to all queries in time
+                    not checked: %s: no response in time
+                    """.formatted(slow.address(), dead.address())));
+        }
+    }
+
+    @Test
     void timeout_without_a_server_exits_with_69() {
         Result result = new CliInvocation(daemon.home())
                 .maxPauses(Integer.MAX_VALUE)
@@ -367,8 +418,10 @@ class WaitDaemonTest {
             assertThat(checkOnce("-n", apache.address())).isEqualTo(READY);
 
             other.with("needWaitForService", true).restart();
-            assertThat(checkOnce("-n", apache.address(), "--masters", "0").exitCode())
+            other.register(TestBroker.master());
+            assertThat(checkOnce("-n", apache.address(), "--masters", "1").exitCode())
                     .isOne();
+            assertThat(checkOnce("-n", apache.address(), "--masters", "0")).isEqualTo(READY);
         }
     }
 
