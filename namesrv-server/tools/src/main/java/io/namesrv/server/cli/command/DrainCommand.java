@@ -5,6 +5,7 @@ import io.namesrv.server.cli.output.DrainResultPrinter;
 import io.namesrv.server.cli.output.ImpactPrinter;
 import io.namesrv.server.drain.BrokerDrain;
 import io.namesrv.server.drain.DrainResult;
+import io.namesrv.server.drain.UndoScope;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.layout.Impact;
 import io.namesrv.server.peer.compare.CompareOptions;
@@ -133,11 +134,12 @@ public final class DrainCommand extends ClusterCommand {
 
     /** Precedes the first change, because the operator can interrupt the command at any time. */
     private void announceUndo(List<String> groups, Set<String> drainedBefore) {
-        List<String> repeated = groups.stream().filter(drainedBefore::contains).toList();
-        if (!repeated.isEmpty()) {
-            terminal().error("already drained, and included in the undo: " + String.join(", ", repeated));
+        if (drainedBefore.containsAll(groups)) {
+            terminal().error("already drained, and included in the undo: " + String.join(", ", groups));
         }
-        terminal().errorRaw("Draining. To undo, also after an interruption: " + undoCommand(groups));
+        UndoScope scope = UndoScope.of(groups, drainedBefore);
+        terminal().errorRaw("Draining. To undo, also after an interruption: " + undoCommand(scope.groups()));
+        DrainResultPrinter.describeOmitted(scope).ifPresent(terminal()::error);
     }
 
     private void reportRemaining(List<String> drained) {
@@ -184,8 +186,13 @@ public final class DrainCommand extends ClusterCommand {
         } else {
             DrainResultPrinter.lines(results, cliContext.clock().instant()).forEach(terminal()::line);
             // Terminal.line would truncate a long command.
-            DrainResultPrinter.undoCommand(results, connectionOptions())
-                    .ifPresent(command -> terminal().printRaw("To undo: " + command + "\n"));
+            DrainResultPrinter.undoCommand(results, drainedBefore, connectionOptions())
+                    .ifPresent(command -> {
+                        terminal().printRaw("To undo: " + command + "\n");
+                        List<String> groups = results.stream().map(DrainResult::broker).toList();
+                        DrainResultPrinter.describeOmitted(UndoScope.of(groups, drainedBefore))
+                                .ifPresent(terminal()::line);
+                    });
         }
         if (namesOneGroup()) {
             results.stream()

@@ -5,6 +5,7 @@ import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.drain.DrainResult;
 import io.namesrv.server.drain.DrainResult.Change;
 import io.namesrv.server.drain.DrainResult.Outcome;
+import io.namesrv.server.drain.UndoScope;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.peer.compare.Difference;
@@ -226,12 +227,20 @@ public final class DrainResultPrinter {
         return lines;
     }
 
-    /** Returns the command that ends these drains. It names the groups, because masters can leave their zone. */
-    public static Optional<String> undoCommand(List<DrainResult> results, List<String> connectionOptions) {
-        List<String> groups = results.stream().map(DrainResult::broker).toList();
+    /** Returns the command that ends the drains of its {@link UndoScope}. It names the groups, because masters can leave their zone. */
+    public static Optional<String> undoCommand(
+            List<DrainResult> results, Set<String> drainedBefore, List<String> connectionOptions) {
+        UndoScope scope = UndoScope.of(results.stream().map(DrainResult::broker).toList(), drainedBefore);
         return results.getFirst().undo()
                 ? Optional.empty()
-                : Optional.of(undoCommand(groups, addresses(results, server -> true), connectionOptions));
+                : Optional.of(undoCommand(scope.groups(), addresses(results, server -> true), connectionOptions));
+    }
+
+    /** Returns the line that follows an undo which keeps earlier drains. */
+    public static Optional<String> describeOmitted(UndoScope scope) {
+        return scope.omitted().isEmpty()
+                ? Optional.empty()
+                : Optional.of("Already drained, and not included in this undo: " + String.join(", ", scope.omitted()));
     }
 
     /** Returns the command that ends the drains of groups at {@code servers}, which are separated by semicolons. */
@@ -305,7 +314,7 @@ public final class DrainResultPrinter {
         return RecordJson.toText(new SeveralJson(
                 results.getFirst().undo(),
                 results.stream().allMatch(DrainResult::isSuccessful),
-                undoCommand(results, connectionOptions),
+                undoCommand(results, drainedBefore, connectionOptions),
                 results.getFirst().undo() ? Optional.of(remaining) : Optional.empty(),
                 results.stream().map(result -> toJson(result, drainedBefore)).toList()));
     }

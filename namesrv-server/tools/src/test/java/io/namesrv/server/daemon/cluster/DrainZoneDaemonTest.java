@@ -118,15 +118,43 @@ class DrainZoneDaemonTest {
     }
 
     @Test
-    void repeated_drain_marks_the_earlier_drains_and_prints_the_whole_undo() {
+    void printed_undo_keeps_an_earlier_drain() {
+        drain("", "b3 --yes");
+
+        Result result = drain("", "b1 b3 --no-impact");
+
+        String undo = "drain b1 --undo --on " + daemon.address();
+        String lines = "mqnamesrv " + undo + "\nAlready drained, and not included in this undo: b3\n";
+        assertThat(result.err()).startsWith("Draining. To undo, also after an interruption: " + lines);
+        assertThat(result.out()).endsWith("To undo: " + lines);
+        assertThat(drain("", "b1 --undo").err()).contains("still drained: b3");
+        assertThat(perms()).containsExactly(6, 6, 4);
+    }
+
+    @Test
+    void repetition_prints_the_undo_of_all_groups() {
+        drain("", "b1 b2 --yes");
+
+        Result result = drain("", "b1 b2 --no-impact");
+
+        String undo = "mqnamesrv drain b1 b2 --undo --on " + daemon.address();
+        assertThat(result.err())
+                .startsWith("already drained, and included in the undo: b1, b2\n"
+                        + "Draining. To undo, also after an interruption: " + undo + "\n");
+        assertThat(result.out()).endsWith("To undo: " + undo + "\n");
+        assertThat(JSON.parseObject(drain("", "b1 b2 --no-impact --json").out()))
+                .containsEntry("undoCommand", undo);
+    }
+
+    @Test
+    void json_marks_the_earlier_drains_and_omits_them_from_the_undo() {
         drain("", "b1");
 
         Result result = drain("", "--zone east --no-impact --json --request-timeout 30");
 
-        assertThat(result.err())
-                .startsWith(
-                        "already drained, and included in the undo: b1\nDraining. To undo, also after an interruption: mqnamesrv drain b1 b2 --undo --on "
-                                + daemon.address() + " --request-timeout 30\n");
+        String undo = "mqnamesrv drain b2 --undo --on " + daemon.address() + " --request-timeout 30";
+        assertThat(result.err()).startsWith("Draining. To undo, also after an interruption: " + undo + "\n");
+        assertThat(JSON.parseObject(result.out())).containsEntry("undoCommand", undo);
         assertThat(JSON.parseObject(result.out()).getList("groups", JSONObject.class))
                 .extracting(group -> group.getBoolean("drainedBefore"))
                 .containsExactly(true, false);
