@@ -34,11 +34,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows the recipe of {@code operate.md} for a lost store, while a producer and another group's master keep running. */
+/**
+ * Follows the recipe of {@code operate.md} for a lost store, while a producer keeps running, and so does another group's
+ * master of the other major version.
+ */
 @Tag("field")
+@Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class LostStoreFieldTest {
     private static final int GET_ALL_TOPIC_CONFIG = 21;
@@ -47,6 +53,8 @@ final class LostStoreFieldTest {
     private static final int GET_ALL_SUBSCRIPTION_GROUP_CONFIG = 201;
     private static final int GET_TOPIC_STATS_INFO = 202;
     private static final int QUEUES = 8;
+    private static final String OLDEST = "4.9.7";
+    private static final String STOP_STEP = "1. Stop the brokers";
     private static final String GROUPS_STEP = "5. Restore the consumer groups";
 
     /** Keeps the slave's log ahead of the empty master's, as that of a broker in production is. */
@@ -88,7 +96,7 @@ final class LostStoreFieldTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
+    @ValueSource(strings = {OLDEST, Clusters.NEWEST})
     void recipe_restores_messages_queues_and_offsets_after_the_slave_has_copied_the_empty_tables(String version)
             throws Exception {
         startCluster(version);
@@ -111,15 +119,20 @@ final class LostStoreFieldTest {
         });
         assertThat(shell.run("mqnamesrv status", Map.of())).contains("master_lacks_topics", TOPIC);
 
-        stopSlave();
-        assertThat(run("1. Stop the slave", 1, master)).contains("stopped");
+        assertThat(stopBrokersAndCountDiscardedMessages())
+                .as("messages that the empty master acknowledged while the slave stopped")
+                .isZero();
         assertThat(emptyMaster.isAlive()).isFalse();
         stop(clients.process(ACTIVE));
         FileOperations.deleteTree(storeOf(master));
         copyStoreAndStartBrokers();
         run("4. Restore the topics", 0, master);
         assertThat(shell.run(ManualCommands.inlineCommand("operate.md", "4. Restore the topics", "sh "), Map.of()))
-                .contains("success");
+                .contains("success")
+                .doesNotContain("usage", "Exception");
+        if (!version.equals(OLDEST)) {
+            assertThat(query(master, GET_ALL_TOPIC_CONFIG)).contains("\"message.type\":\"DELAY\"");
+        }
         createConsumerGroups();
         long earlier = clients.messages(ACTIVE).count();
         clients.start(ACTIVE);
@@ -133,7 +146,7 @@ final class LostStoreFieldTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
+    @ValueSource(strings = {OLDEST, Clusters.NEWEST})
     void copy_of_the_store_suffices_if_the_master_has_not_started(String version) throws Exception {
         startCluster(version);
         clients.start(PRODUCER, "-DoutlastFailures=true");
@@ -141,7 +154,7 @@ final class LostStoreFieldTest {
         Map<String, Long> restingOffsets = offsets(master, RESTING);
         List<Message> replicated = loseStoreOfMaster();
 
-        stopSlave();
+        stopBroker(slave);
         copyStoreAndStartBrokers();
 
         assertGroupIsWhole(RESTING, restingOffsets, replicated);
@@ -149,18 +162,30 @@ final class LostStoreFieldTest {
 
     private void startCluster(String version) throws Exception {
         namesrv = processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", "" + adminPort)));
-        peers = ApachePeers.of(version, directory, namesrv.address()).withJvmOptions(ApachePeers.QUICK_REBALANCE);
-        shell = new OperatorShell(directory, peers, adminPort);
+        peers = programs(version).withJvmOptions(ApachePeers.QUICK_REBALANCE);
+        shell = new OperatorShell(directory, programs(versionOfMqadmin()), adminPort);
         clients = new OffsetClients(peers, processes, List.of(TOPIC));
         masterProcess = processes.add(peers.startBroker(master));
-        Clusters.updateTopic(master, TOPIC, QUEUES, 6);
+        String topic = "updateTopic -b %s -t %s -r %d -w %3$d -a +message.type=DELAY";
+        assertThat(programs(Clusters.NEWEST)
+                        .mqadmin(topic.formatted(master.address(), TOPIC, QUEUES).split(" ", -1)))
+                .contains("success");
         createGroup(RESTING);
         createGroup(ACTIVE);
         processes.add(peers.startBroker(slave));
-        otherProcess = processes.add(peers.startBroker(other));
+        otherProcess = processes.add(programs(version.equals(OLDEST) ? Clusters.NEWEST : OLDEST).startBroker(other));
         Clusters.awaitRegistered(namesrv, master, slave, other);
         assertThat(earlyMessages("send")).contains("sent to [broker-a]");
         await().atMost(REGISTRATION_LIMIT).until(() -> messageCount(master) == EARLY_MESSAGES);
+    }
+
+    private ApachePeers programs(String version) throws Exception {
+        return ApachePeers.of(version, directory, namesrv.address());
+    }
+
+    private static String versionOfMqadmin() throws IOException {
+        String age = ManualCommands.instruction("operate.md", "Operate", "`mqadmin` of your (oldest|newest) brokers");
+        return age.equals("oldest") ? OLDEST : Clusters.NEWEST;
     }
 
     /** Lets new consumer groups store an offset for each queue. */
@@ -194,9 +219,24 @@ final class LostStoreFieldTest {
         return sent;
     }
 
-    private void stopSlave() throws Exception {
-        run("1. Stop the slave", 0, slave);
-        assertThat(run("1. Stop the slave", 1, slave)).contains("stopped");
+    /** Stops both brokers in the recipe's order. Returns the number of successful sends during the stop of the slave. */
+    private int stopBrokersAndCountDiscardedMessages() throws Exception {
+        boolean masterFirst = ManualCommands.instruction("operate.md", STOP_STEP, "Stop the (master|slave)")
+                .equals("master");
+        if (masterFirst) {
+            stopBroker(master);
+        }
+        int before = clients.sent(TOPIC).size();
+        stopBroker(slave);
+        int discarded = clients.sent(TOPIC).size() - before;
+        if (!masterFirst) {
+            stopBroker(master);
+        }
+        return discarded;
+    }
+
+    private void stopBroker(BrokerSetup broker) throws Exception {
+        assertThat(run(STOP_STEP, 0, broker)).contains("stopped");
     }
 
     private void copyStoreAndStartBrokers() throws Exception {
@@ -231,9 +271,14 @@ final class LostStoreFieldTest {
 
         long earlier = clients.messages(consumer).count();
         clients.start(consumer);
-        assertThat(clients.awaitSkipped(consumer, replicated))
-                .as("skipped messages")
-                .allMatch(message -> message.offset() < offsets.getOrDefault(message.queue(), 0L));
+        List<Message> skipped = clients.awaitSkipped(consumer, replicated);
+        List<Message> lost = skipped.stream()
+                .filter(message -> message.offset() >= offsets.getOrDefault(message.queue(), 0L))
+                .toList();
+        System.out.printf(
+                "replicated=%s received=%s beforeFirstOffset=%s lost=%s%n",
+                replicated.size(), replicated.size() - skipped.size(), skipped.size() - lost.size(), lost.size());
+        assertThat(lost).as("skipped messages").isEmpty();
         assertThat(firstOffsets(clients.messages(consumer).skip(earlier))).isEqualTo(offsets);
 
         createGroup(READER);

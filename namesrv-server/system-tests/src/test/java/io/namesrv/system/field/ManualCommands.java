@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /** Reads shell commands from a section of the manual. A section ends at the next heading of any level. */
 final class ManualCommands {
     private static final Pattern BLOCK = Pattern.compile("(?m)(^ {4}.*\n)+");
+    private static final Pattern FENCED = Pattern.compile("(?ms)^( *)```\\w+\n(.*?)^ *```$");
     private static final Pattern INLINE = Pattern.compile("`([^`]+)`");
 
     private ManualCommands() {}
@@ -31,6 +32,22 @@ final class ManualCommands {
         return blocks;
     }
 
+    /** Returns the fenced code blocks, without the indentation of their list items. */
+    static List<String> fencedBlocks(String page, String heading) throws IOException {
+        return FENCED.matcher(text(page, heading))
+                .results()
+                .map(block -> block.group(2).indent(-block.group(1).length()))
+                .toList();
+    }
+
+    /** Returns the first group of a pattern in an instruction, whose line breaks count as blanks. */
+    static String instruction(String page, String heading, String pattern) throws IOException {
+        Matcher instruction =
+                Pattern.compile(pattern).matcher(text(page, heading).replaceAll("\\s+", " "));
+        assertThat(instruction.find()).as("%s in %s", pattern, heading).isTrue();
+        return instruction.group(1);
+    }
+
     /** Returns the only command in code quotes that contains a word. */
     static String inlineCommand(String page, String heading, String word) throws IOException {
         List<String> commands = INLINE.matcher(text(page, heading))
@@ -43,7 +60,7 @@ final class ManualCommands {
     }
 
     private static String text(String page, String heading) throws IOException {
-        Matcher section = Pattern.compile("(?ms)^##+ " + Pattern.quote(heading) + "$(.*?)(?=^##+ |\\z)")
+        Matcher section = Pattern.compile("(?ms)^#+ " + Pattern.quote(heading) + "$(.*?)(?=^##+ |\\z)")
                 .matcher(Files.readString(BuildPaths.home().resolve("docs/" + page)));
         assertThat(section.find()).as(heading).isTrue();
         return section.group(1);

@@ -18,7 +18,8 @@ import java.util.Map;
 
 /** Runs commands of the manual with this build's {@code mqnamesrv} and Apache's {@code mqadmin} on the path. */
 final class OperatorShell {
-    private static final Duration LIMIT = Duration.ofMinutes(3);
+    /** A script that adds queues waits 2 minutes for the consumers, and a recipe can join two such scripts. */
+    private static final Duration LIMIT = Duration.ofMinutes(6);
 
     private final Path directory;
     private final Map<String, String> environment;

@@ -68,8 +68,7 @@ final class TopicAttributesFieldTest {
         await().atMost(REPLICATION_LIMIT).until(() -> !table(slave).equals(before) || before.contains("bills"));
         loseStoreOfMaster();
 
-        run("1. Stop the slave", 0, slave);
-        run("1. Stop the slave", 1, slave);
+        run("1. Stop the brokers", 0, slave);
         run("2. Copy the store", 0, slave);
         run("2. Copy the store", 1, master);
         processes.add(peers.startBroker(master));
