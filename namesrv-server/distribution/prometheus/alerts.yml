@@ -289,7 +289,7 @@ groups:
           summary: *title
           description: *problems
       - alert: NamesrvMisconfigured
-        expr: rocketmq_namesrv_check_findings{check=~"broker_rejected|broker_address_unusable|broker_identity_contested|broker_not_probed|member_without_role|write_queues_exceed_read|peer_settings_differ|view_rule_unused"} > 0
+        expr: rocketmq_namesrv_check_findings{check=~"broker_rejected|broker_address_unusable|broker_identity_contested|broker_not_probed|member_without_role|write_queues_exceed_read|message_types_differ|peer_settings_differ|view_rule_unused"} > 0
         for: 15m
         labels:
           severity: warning

@@ -10,8 +10,9 @@ import org.apache.rocketmq.common.message.MessageQueue;
 
 /**
  * Prints the queue and the offset of each message that it sends or receives: {@code OffsetClient NAMESRV GROUP TOPIC...}.
- * The group {@code producer} sends, {@code broadcasting} is a broadcasting consumer, and any other group is a clustering
- * consumer. Consumers poll, rebalance and store their offsets at the default intervals. The producer stops at the
+ * The group {@code producer} sends, {@code broadcasting} is a broadcasting consumer, {@code pop} prints only what it
+ * has received in POP mode, and any other group is a clustering consumer.
+ * Consumers poll, rebalance and store their offsets at the default intervals. The producer stops at the
  * first failed send, unless the system property {@code outlastFailures} is true.
  */
 public final class OffsetClient {
@@ -57,6 +58,10 @@ public final class OffsetClient {
             // The package of MessageModel differs between 4.x and 5.x.
             consumer.setMessageModel(Enum.valueOf(consumer.getMessageModel().getDeclaringClass(), "BROADCASTING"));
         }
+        boolean pop = group.equals("pop");
+        if (pop) { // 4.x lacks this method
+            consumer.getClass().getMethod("setClientRebalance", boolean.class).invoke(consumer, false);
+        }
         String start = System.getProperty("consumeFromWhere");
         if (start != null) {
             consumer.setConsumeFromWhere(ConsumeFromWhere.valueOf(start));
@@ -68,7 +73,13 @@ public final class OffsetClient {
             consumer.subscribe(topic, "*");
         }
         consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
-            messages.forEach(message -> print(context.getMessageQueue(), message.getQueueOffset()));
+            // In POP mode, the context stands for all queues of a broker.
+            MessageQueue source = context.getMessageQueue();
+            messages.stream()
+                    .filter(message -> !pop || message.getProperty("POP_CK") != null)
+                    .forEach(message -> print(
+                            new MessageQueue(source.getTopic(), source.getBrokerName(), message.getQueueId()),
+                            message.getQueueOffset()));
             return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
         });
         Runtime.getRuntime().addShutdownHook(new Thread(consumer::shutdown));

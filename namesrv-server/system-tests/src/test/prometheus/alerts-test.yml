@@ -528,6 +528,15 @@ tests:
       - eval_time: 61m
         expr: count(ALERTS{alertname="NamesrvLayoutRisk",alertstate="firing"})
         exp_samples: [{value: 1}]
+  - name: the groups of a topic have different message types
+    interval: 1m
+    input_series:
+      - series: rocketmq_namesrv_check_findings{instance="a",job="namesrv",check="message_types_differ"}
+        values: 0 1+0x15
+    promql_expr_test:
+      - eval_time: 16m
+        expr: count(ALERTS{alertname="NamesrvMisconfigured",alertstate="firing"})
+        exp_samples: [{value: 1}]
   - name: the queues are uneven
     interval: 1m
     input_series:

@@ -63,7 +63,7 @@ public record TopicAttributes(boolean known, String text, boolean order) {
     }
 
     /** Returns the message type. A topic without one is {@code NORMAL}, as at the broker. */
-    private String messageType() {
+    public String messageType() {
         return values().getOrDefault(MESSAGE_TYPE, DEFAULT_MESSAGE_TYPE);
     }
 

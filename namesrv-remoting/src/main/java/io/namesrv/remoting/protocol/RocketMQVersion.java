@@ -20,6 +20,11 @@ public final class RocketMQVersion {
 
     private RocketMQVersion() {}
 
+    /** Returns the lower number of a release from 4.0.0 to 5.9.9, which is that of its snapshot. */
+    public static int numberOf(int major, int minor, int patch) {
+        return FIRST + 2 * ((major - FIRST_MAJOR) * 100 + minor * 10 + patch);
+    }
+
     /** Returns the name of a version; the number itself if it has no name. */
     public static String of(int version) {
         if (version < FIRST || version > LAST) {

@@ -133,7 +133,7 @@ class ConsoleTextsTest {
                         .map(literal -> literal.substring(1, literal.length() - 1))
                         .filter(Pattern.compile("^[A-Z][a-z]+\\b| [A-Za-z]{2}|[a-z]{2} ")
                                 .asPredicate())
-                        .filter(text -> !text.matches("mq(admin|broker|namesrv) .*")))
+                        .filter(text -> !text.matches("(mq(admin|broker|namesrv)|sleep) .*")))
                 .containsOnly("English", "Java", "Netty", "Bearer ", "adminToken ", "input, select, textarea");
     }
 

@@ -70,13 +70,13 @@ class CopyBrowserTest {
         browser.awaitText("Copy all commands");
 
         browser.click(".complete button");
-        browser.awaitText("Loaded 150 commands.");
+        browser.awaitText("Loaded 301 commands.");
         browser.press(Keys.ENTER);
 
-        browser.awaitText("Copied 150 commands.");
+        browser.awaitText("Copied 301 commands.");
         browser.awaitFocus(".complete button");
         assertThat(clipboard().lines().filter(line -> line.startsWith("mqadmin updateTopic")))
-                .hasSize(150);
+                .hasSize(300);
     }
 
     @Test

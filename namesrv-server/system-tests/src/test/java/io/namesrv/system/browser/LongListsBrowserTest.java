@@ -163,14 +163,16 @@ class LongListsBrowserTest {
 
         browser.click(".complete button");
 
-        browser.awaitText("Copied 300 commands.");
+        browser.awaitText("Copied 601 commands.");
         assertThat(browser.clipboard()).startsWith("# Create the topics on the broker.");
         assertThat(browser.clipboard().lines().skip(1))
                 .map(line -> line.replaceFirst(
                         "^mqadmin updateTopic -n \\S+ -t (\\S+) .* -b "
                                 + numbered(299).addr() + "$",
                         "$1"))
-                .isEqualTo(SPREAD);
+                .isEqualTo(Stream.of(SPREAD, List.of("sleep 120"), SPREAD)
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     private void assertDownloadEqualsCopy(Path downloads) {
@@ -179,7 +181,7 @@ class LongListsBrowserTest {
 
         browser.click(".complete button:last-child");
 
-        browser.awaitText("Saved 300 commands.");
+        browser.awaitText("Saved 601 commands.");
         Browser.eventually(
                 () -> assertThat(downloads.resolve("broker_without_topics.sh")).hasContent(copy));
     }

@@ -139,11 +139,10 @@ final class ChecksFieldTest {
         }
     }
 
-    /** Follows "Add queues to a topic" in {@code docs/operate.md}, and takes step 1 back once. */
+    /** Runs the steps of a repair one by one, and takes step 1 back once, as {@code docs/operate.md} describes. */
     @ParameterizedTest
     @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
-    void all_messages_arrive_when_a_suggested_command_is_adapted_to_the_recipe_for_new_queues(String version)
-            throws Exception {
+    void all_messages_arrive_when_the_first_step_for_new_queues_is_taken_back(String version) throws Exception {
         try (Processes processes = new Processes()) {
             NamesrvProcess namesrv =
                     processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", Integer.toString(adminPort))));
@@ -154,11 +153,10 @@ final class ChecksFieldTest {
             Clusters.updateTopic(a, "Shared", 4, 6);
             Clusters.updateTopic(b, "Shared", 4, 6);
             Clusters.updateTopic(a, Clusters.TOPIC, 4, 6);
-            String suggested =
-                    awaitFindings("topic_on_one_broker " + Clusters.TOPIC).get(0);
-            assertThat(suggested).contains("-p 6", "-c " + Clusters.CLUSTER);
-            String stepThree = suggested.replace("-c " + Clusters.CLUSTER, "-b " + b.address());
-            String stepOne = stepThree.replace("-p 6", "-p 4");
+            List<String> suggested = awaitFindings("topic_on_one_broker " + Clusters.TOPIC);
+            assertThat(suggested).hasSize(3);
+            String stepOne = suggested.getFirst();
+            String stepThree = suggested.getLast();
 
             changeSecondGroup(peers, stepOne);
             assertSendsReach(peers, a.name());
@@ -248,13 +246,13 @@ final class ChecksFieldTest {
         return findings.values().stream().flatMap(List::stream).toList();
     }
 
-    /** Runs each command unchanged in a shell. */
+    /** Runs each command unchanged in a shell. No consumer runs, so nothing waits. */
     private static void fix(ApachePeers peers, List<String> commands) throws Exception {
         Path home = peers.createHome("mqadmin");
         String function = peers.command(home, "-Xmx192m", ApachePeers.MQADMIN).stream()
                 .collect(Collectors.joining("' '", "mqadmin() { exec '", "' \"$@\"; }; "));
         String own = "mqnamesrv() { JAVA_HOME='" + BuildPaths.jdk() + "' '" + BuildPaths.home()
-                + "/bin/mqnamesrv' \"$@\" && echo success; }; ";
+                + "/bin/mqnamesrv' \"$@\" && echo success; }; sleep() { echo success; }; ";
         for (String command : commands) {
             assertThat(runInShell(home, function + own + command)).as(command).containsAnyOf("success", " OK");
         }

@@ -36,6 +36,7 @@ final class BrokerWithoutTopicsCheck {
                 .flatMap(List::stream)
                 .map(RemovedQueues::cluster)
                 .collect(Collectors.toSet());
+        TopicCommands commands = inspection.topicCommands();
         for (ClusterBalance cluster : inspection.clusters()) {
             if (incomplete.contains(cluster.name())) {
                 findings.skip(Phrase.of("a cluster has a lost group, so the placement of its topics is unknown"));
@@ -67,9 +68,7 @@ final class BrokerWithoutTopicsCheck {
                         .map(model -> model.stream().mapToObj(all::get).toList())
                         .orElse(inspection.states().hasApplicationTopics(group) ? List.of() : all);
                 if (!expected.isEmpty()) {
-                    findings.addAll(
-                            List.of(group),
-                            name -> describe(name, cluster, expected, inspection.topicCommands(), findings));
+                    findings.addAll(List.of(group), name -> describe(name, cluster, expected, commands, findings));
                 }
             }
         }
@@ -91,9 +90,7 @@ final class BrokerWithoutTopicsCheck {
                         .filter(share -> !hasGroup(share.queues(), group))
                         .filter(share -> share.queues().size() > 1
                                 || !inspection.states().hasApplicationTopics(group))
-                        .map(share -> inspection
-                                .topicCommands()
-                                .create(topic, share.model(), share.attributes(), cluster.masterOf(group))))
+                        .map(share -> share.copyTo(group, topic, inspection.topicCommands())))
                 .map(command ->
                         finding.repairedBy(command).orAdvising(finding.repair().advice()));
     }
@@ -119,7 +116,7 @@ final class BrokerWithoutTopicsCheck {
         Map<String, BitSet> byGroup = new HashMap<>();
         for (int i = 0; i < shares.size(); i++) {
             List<TopicQueueEntry> queues = shares.get(i).queues();
-            if (queues.size() > 1) {
+            if (queues.size() > 1 && !shares.get(i).isOnOneGroup()) {
                 mark(i, queues, byGroup);
             }
         }
@@ -128,15 +125,17 @@ final class BrokerWithoutTopicsCheck {
 
     private static void mark(int shareIndex, List<TopicQueueEntry> queues, Map<String, BitSet> byGroup) {
         for (int i = 0; i < queues.size(); i++) {
-            byGroup.computeIfAbsent(queues.get(i).brokerName(), first -> new BitSet())
-                    .set(shareIndex);
+            if (!TopicCommands.isHalfAdded(queues.get(i))) {
+                byGroup.computeIfAbsent(queues.get(i).brokerName(), first -> new BitSet())
+                        .set(shareIndex);
+            }
         }
     }
 
     private static boolean hasGroup(List<TopicQueueEntry> queues, String group) {
         for (int i = 0; i < queues.size(); i++) {
             if (queues.get(i).brokerName().equals(group)) {
-                return true;
+                return !TopicCommands.isHalfAdded(queues.get(i));
             }
         }
         return false;
@@ -156,16 +155,17 @@ final class BrokerWithoutTopicsCheck {
             }
         }
         Repair repair = Repair.all(missing.first().entrySet().stream()
-                .map(topic -> commands.create(
-                        topic.getKey(),
-                        topic.getValue().model(),
-                        topic.getValue().attributes(),
-                        cluster.masterOf(group))));
+                .map(topic -> topic.getValue().copyTo(group, topic.getKey(), commands)));
         Phrase cause = Phrase.of(
                 "{} lacks {} of the topics of cluster {}.",
                 group,
                 missing.names().total(),
                 cluster.name());
+        if (missing.first().values().stream()
+                .flatMap(share -> share.queues().stream())
+                .anyMatch(entry -> entry.brokerName().equals(group))) {
+            cause = QueueChecks.withHalfAdded(cause, List.of(group));
+        }
         return Finding.ofGroup(group, cause).aboutTopics(missing.names()).repairingEach(repair);
     }
 }

@@ -3,7 +3,6 @@ package io.namesrv.server.observe.doctor;
 import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
-import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.layout.ClusterLayout;
@@ -14,8 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +29,25 @@ record ClusterBalance(String name, Map<String, BrokerData> groups, boolean compl
     /**
      * A placement, and its queues in one cluster.
      *
-     * @param model the settings of the first writable entry in {@code queues}, to copy to brokers that lack the topics
+     * @param model the first writable entry in {@code queues}, to copy to brokers that lack the topics
      */
-    record Share(Placement placement, List<TopicQueueEntry> queues, QueueData model, TopicAttributes attributes) {}
+    record Share(Placement placement, List<TopicQueueEntry> queues, TopicQueueEntry model) {
+        /** Returns whether only one group has the topics, apart from groups to which they are half added. */
+        boolean isOnOneGroup() {
+            List<TopicQueueEntry> all = placement.queues();
+            for (int i = 0; i < all.size(); i++) {
+                if (!TopicCommands.isHalfAdded(all.get(i)) && !all.get(i).equals(model)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /** Returns the commands that copy one of the topics to a group. */
+        Repair copyTo(String group, String topic, TopicCommands commands) {
+            return commands.copy(topic, model.declared(), placement.queues(), group);
+        }
+    }
 
     /** Returns whether a broker declares queues as writable. Operators make queues read-only before they remove them. */
     static boolean isActive(QueueData queues) {
@@ -100,31 +113,11 @@ record ClusterBalance(String name, Map<String, BrokerData> groups, boolean compl
     private static void addIfActive(
             String cluster, Placement placement, List<TopicQueueEntry> queues, Map<String, List<Share>> shares) {
         for (int i = 0; i < queues.size(); i++) {
-            QueueData model = queues.get(i).baseQueues();
-            if (isActive(model)) {
+            if (isActive(queues.get(i).baseQueues())) {
                 shares.computeIfAbsent(cluster, first -> new ArrayList<>())
-                        .add(new Share(placement, queues, model, queues.get(i).attributes()));
+                        .add(new Share(placement, queues, queues.get(i)));
                 return;
             }
         }
-    }
-
-    /**
-     * Returns the commands that create a topic on all {@link #groups}.
-     *
-     * @param present the groups that already have the topic
-     */
-    Repair createOnAllGroups(
-            String topic, QueueData queues, TopicAttributes attributes, Set<String> present, TopicCommands commands) {
-        return commands.createOnCluster(topic, queues, attributes, name)
-                .filter(_ -> complete)
-                .orElseGet(() -> Repair.all(groups.keySet().stream()
-                        .filter(group -> !present.contains(group))
-                        .map(group -> commands.create(topic, queues, attributes, masterOf(group)))));
-    }
-
-    /** Returns the address of the master of a group in {@link #groups}. */
-    String masterOf(String group) {
-        return Objects.requireNonNull(groups.get(group)).minBrokerAddr();
     }
 }

@@ -48,8 +48,9 @@ record Inspection(
         return new StoreAdvice(states(), sources.removals().remembered());
     }
 
+    /** Returns a new instance, which reads all brokers. A check needs only one. */
     TopicCommands topicCommands() {
-        return new TopicCommands(suggester, sources.kvConfig());
+        return new TopicCommands(this, TopicSends.of(sources, states(), config).rules());
     }
 
     /** Marks a check as skipped if no broker is registered, as in the first seconds after a start. */

@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.remoting.protocol.UntrustedText;
 import io.namesrv.server.config.ConfigKey;
 import io.namesrv.server.config.ConfigKeys;
@@ -232,10 +233,19 @@ final class PeerChecks {
         List<Phrase> descriptions = setting.versions().stream()
                 .map(version -> describeValue(nameOf(version.server(), comparison, inspection), version, all))
                 .toList();
-        Repair repair = inspection
-                .suggester()
-                .updateKey(key.namespace(), key.name(), setting.preferredValue().orElse(null));
-        return new Finding(name, differs(name, descriptions)).repairedBy(repair);
+        Finding finding = new Finding(name, differs(name, descriptions));
+        CommandSuggester suggester = inspection.suggester();
+        Predicate<String> isMalformed = value -> key.namespace().equals(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)
+                && !inspection.layout().parseOrderConf(value).valid();
+        Optional<String> preferred = setting.preferredValue();
+        if (preferred.filter(isMalformed).isEmpty()) {
+            return finding.repairedBy(suggester.updateKey(key.namespace(), key.name(), preferred.orElse(null)));
+        }
+        List<String> valid =
+                all.stream().filter(isMalformed.negate()).distinct().toList();
+        return finding.advising(
+                Advice.REPLACE_MALFORMED_ORDER_CONF,
+                valid.size() == 1 ? suggester.updateKey(key.namespace(), key.name(), valid.getFirst()) : Repair.NONE);
     }
 
     private static Phrase describeValue(String server, Disagreement.Version version, List<String> all) {

@@ -23,16 +23,16 @@ final class QueueChecks {
     /** Finds topics that only one broker group has, although their cluster has more groups. */
     static void onOneGroup(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
+        TopicCommands commands = inspection.topicCommands();
         for (ClusterBalance cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {
-                if (share.placement().queues().size() == 1
-                        && hasOtherGroup(cluster, share.model().brokerName())) {
+                if (share.isOnOneGroup() && hasOtherGroup(cluster, share.model().brokerName())) {
                     // A topic whose other group is lost needs that group back, not a new placement.
                     findings.addAll(
                             withoutReduced(share, inspection).stream()
                                     .filter(topic -> !inspection.lostQueues().containsKey(topic))
                                     .toList(),
-                            topic -> describeSingle(topic, share, cluster, inspection.topicCommands()));
+                            topic -> describeSingle(topic, share, cluster, commands));
                 }
             });
         }
@@ -51,31 +51,47 @@ final class QueueChecks {
 
     private static Finding describeSingle(
             String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands commands) {
-        QueueData queues = share.model();
-        Repair repair =
-                cluster.createOnAllGroups(topic, queues, share.attributes(), Set.of(queues.brokerName()), commands);
-        Phrase cause = Phrase.of(
-                "{} is only on {}, although cluster {} has more broker groups.",
-                topic,
-                queues.brokerName(),
-                cluster.name());
-        return Finding.ofTopic(topic, cause)
-                .affecting(List.of(queues.brokerName()))
+        String only = share.model().brokerName();
+        Repair repair = Repair.all(cluster.groups().keySet().stream()
+                .filter(group -> !group.equals(only))
+                .map(group -> share.copyTo(group, topic, commands)));
+        Phrase cause =
+                Phrase.of("{} is only on {}, although cluster {} has more broker groups.", topic, only, cluster.name());
+        return Finding.ofTopic(topic, withHalfAdded(cause, halfAdded(cluster, share)))
+                .affecting(List.of(only))
                 .repairedBy(repair);
+    }
+
+    /** Adds the groups on which a repair has only had its first step, if there are any. */
+    static Phrase withHalfAdded(Phrase cause, List<String> groups) {
+        return groups.isEmpty()
+                ? cause
+                : Phrase.of("{} Queues on {} are not yet open for writing.", cause, Phrase.join(groups));
+    }
+
+    private static List<String> halfAdded(ClusterBalance cluster, ClusterBalance.Share share) {
+        return share.queues().stream()
+                .filter(entry -> isHalfAdded(cluster, entry))
+                .map(TopicQueueEntry::brokerName)
+                .toList();
+    }
+
+    private static boolean isHalfAdded(ClusterBalance cluster, TopicQueueEntry entry) {
+        return TopicCommands.isHalfAdded(entry) && cluster.groups().containsKey(entry.brokerName());
     }
 
     /** Finds topics whose numbers of queues differ between the groups of a cluster. */
     static void uneven(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
         Set<String> reported = new HashSet<>(); // a topic can be uneven in several clusters
+        TopicCommands commands = inspection.topicCommands();
         for (ClusterBalance cluster : inspection.clusters()) {
             cluster.shares().forEach(share -> {
                 List<String> topics = share.placement().topics();
-                if (isUneven(cluster, share.queues()) && reported.add(topics.getFirst())) {
+                if (isUneven(cluster, share.queues()) && !share.isOnOneGroup() && reported.add(topics.getFirst())) {
                     findings.addAll(
                             withoutReduced(share, inspection),
-                            topic -> describeUneven(
-                                    topic, activeQueues(cluster, share), cluster, inspection.topicCommands()));
+                            topic -> describeUneven(topic, share, cluster, commands));
                 }
             });
         }
@@ -83,25 +99,22 @@ final class QueueChecks {
 
     private static boolean isUneven(ClusterBalance cluster, List<TopicQueueEntry> entries) {
         QueueData first = null;
+        boolean hasHalfAdded = false;
         for (int i = 0; i < entries.size(); i++) {
             QueueData queues = entries.get(i).baseQueues();
-            if (first == null) {
+            if (isHalfAdded(cluster, entries.get(i))) {
+                hasHalfAdded = true;
+            } else if (first == null) {
                 first = isInUse(cluster, queues) ? queues : null;
             } else if (!hasSameNumbers(first, queues) && isInUse(cluster, queues)) {
                 return true;
             }
         }
-        return false;
+        return hasHalfAdded && first != null;
     }
 
     private static boolean isInUse(ClusterBalance cluster, QueueData queues) {
         return ClusterBalance.isActive(queues) && cluster.groups().containsKey(queues.brokerName());
-    }
-
-    private static List<TopicQueueEntry> activeQueues(ClusterBalance cluster, ClusterBalance.Share share) {
-        return share.queues().stream()
-                .filter(entry -> isInUse(cluster, entry.baseQueues()))
-                .toList();
     }
 
     private static boolean hasSameNumbers(QueueData one, QueueData other) {
@@ -109,7 +122,10 @@ final class QueueChecks {
     }
 
     private static Finding describeUneven(
-            String topic, List<TopicQueueEntry> entries, ClusterBalance cluster, TopicCommands topics) {
+            String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands topics) {
+        List<TopicQueueEntry> entries = share.queues().stream()
+                .filter(entry -> isInUse(cluster, entry.baseQueues()) || isHalfAdded(cluster, entry))
+                .toList();
         List<QueueData> active = entries.stream().map(TopicQueueEntry::declared).toList();
         int write = active.stream().mapToInt(QueueData::writeQueueNums).max().orElseThrow();
         // Consumers would never read a write queue that is not also a read queue.
@@ -119,10 +135,16 @@ final class QueueChecks {
         for (TopicQueueEntry entry : entries) {
             QueueData queues = entry.declared();
             String group = queues.brokerName();
-            QueueData target = new QueueData(group, read, write, queues.perm(), queues.topicSysFlag());
+            QueueData target = new QueueData(group, read, write, queues.perm() | PermName.WRITE, queues.topicSysFlag());
             if (!hasSameNumbers(queues, target)) {
                 smaller.add(group);
-                commands.add(topics.resize(topic, target, entry, cluster.masterOf(group)));
+                commands.add(
+                        hasUnreadQueues(queues)
+                                ? Repair.omitting(Phrase.of(
+                                        "No command for {} on {}: repair write_queues_exceed_read first.",
+                                        topic,
+                                        group))
+                                : topics.resize(topic, target, entry));
             }
         }
         Phrase cause = Phrase.of(
@@ -137,11 +159,12 @@ final class QueueChecks {
     /** Finds topics that have more write queues than read queues on a group. */
     static void unreadQueues(Inspection inspection, Findings findings) {
         inspection.skipWithoutBrokers(findings);
+        TopicCommands commands = inspection.topicCommands();
         for (Placement placement : inspection.layout().placements()) {
             List<TopicQueueEntry> queues = placement.queues();
             for (int i = 0; i < queues.size(); i++) {
                 if (hasUnreadQueues(queues.get(i).declared())) {
-                    findings.addAll(placement.topics(), topic -> describeUnread(topic, queues, inspection));
+                    findings.addAll(placement.topics(), topic -> describeUnread(topic, queues, inspection, commands));
                     break;
                 }
             }
@@ -186,7 +209,9 @@ final class QueueChecks {
                 && queues.writeQueueNums() > queues.readQueueNums();
     }
 
-    private static Finding describeUnread(String topic, List<TopicQueueEntry> entries, Inspection inspection) {
+    /** The queues have messages already, which consumers would skip. So the commands are comments. */
+    private static Finding describeUnread(
+            String topic, List<TopicQueueEntry> entries, Inspection inspection, TopicCommands topics) {
         List<TopicQueueEntry> affected = entries.stream()
                 .filter(entry -> hasUnreadQueues(entry.declared()))
                 .toList();
@@ -198,7 +223,7 @@ final class QueueChecks {
                 int count = queues.writeQueueNums();
                 QueueData target =
                         new QueueData(group.brokerName(), count, count, queues.perm(), queues.topicSysFlag());
-                commands.add(inspection.topicCommands().resize(topic, target, entry, group.minBrokerAddr()));
+                commands.add(topics.resize(topic, target, entry).commentedOut());
             } else {
                 commands.add(TopicDiagnosis.notInService(topic, queues.brokerName()));
             }

@@ -55,6 +55,8 @@ public final class StandingChecks {
             TopicChecks::brokenOrderConfs,
             CheckName.WRITE_QUEUES_EXCEED_READ,
             QueueChecks::unreadQueues,
+            CheckName.MESSAGE_TYPES_DIFFER,
+            MessageTypes::inspect,
             CheckName.TOPIC_ON_ONE_BROKER,
             QueueChecks::onOneGroup,
             CheckName.UNEVEN_QUEUES,
@@ -143,6 +145,7 @@ public final class StandingChecks {
                 TopicChecks.neededOfDismissed(sources),
                 sources.kvConfig().all(),
                 sources.routes().markChanges(),
+                BrokerReleases.of(sources),
                 sources.usage().zoneQueries().version(),
                 config,
                 suggester);

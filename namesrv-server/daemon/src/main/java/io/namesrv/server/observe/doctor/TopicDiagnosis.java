@@ -8,6 +8,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicState;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ final class TopicDiagnosis {
     private final GroupStates states;
     private final TopicSends sends;
     private final SendRules rules;
+    private final TopicCommands commands;
 
     private @Nullable Set<String> incompleteGroups;
 
@@ -65,6 +67,11 @@ final class TopicDiagnosis {
                 inspection.config(),
                 Optional.of(inspection.now()).filter(_ -> withAges));
         this.rules = sends.rules();
+        this.commands = new TopicCommands(inspection, rules);
+    }
+
+    TopicCommands commands() {
+        return commands;
     }
 
     TopicSends sends() {
@@ -204,8 +211,7 @@ final class TopicDiagnosis {
             finding = finding.withCause(OutageChecks.withDoubt(cause, easiest.group(), states));
         }
         Repair repair = single && noWrites && !isOrdered(topic)
-                ? createElsewhere(
-                        topic, easiest.cluster(), easiest.queues(), attributesOn(easiest.group(), queues, lost), queues)
+                ? createElsewhere(topic, easiest.cluster(), easiest.queues(), queues, lost)
                 : Repair.NONE;
         if (outage != null && !OutageChecks.isSingleFailure(outage, inspection)) {
             return finding.advising(
@@ -216,18 +222,6 @@ final class TopicDiagnosis {
                 .withStartWarning(
                         finding.advising(repair.hasCommands() ? Advice.START_OR_CREATE : Advice.START, repair),
                         easiest.group());
-    }
-
-    private static TopicAttributes attributesOn(String group, List<TopicQueueEntry> queues, List<RemovedQueues> lost) {
-        return Stream.concat(
-                        queues.stream()
-                                .filter(entry -> entry.brokerName().equals(group))
-                                .map(TopicQueueEntry::attributes),
-                        lost.stream()
-                                .filter(row -> row.queues().brokerName().equals(group))
-                                .map(RemovedQueues::attributes))
-                .findFirst()
-                .orElse(TopicAttributes.UNKNOWN);
     }
 
     /** Describes a topic that no broker has, from its removals. There must be at least one. */
@@ -261,7 +255,7 @@ final class TopicDiagnosis {
         }
         Repair elsewhere = repair.hasCommands()
                 ? Repair.NONE
-                : createElsewhere(topic, last.cluster(), last.queues(), last.attributes(), List.of());
+                : createElsewhere(topic, last.cluster(), last.queues(), List.of(), similar);
         // The removal of a restored topic does not record whether its permission was in doubt.
         boolean inDoubt = last.reason() == RemovalReason.NO_LONGER_REGISTERED
                 && similar.stream().anyMatch(row -> (row.queues().perm() & PermName.WRITE) == 0);
@@ -297,7 +291,7 @@ final class TopicDiagnosis {
 
     /** Returns the command that creates a topic on one more group of a cluster. */
     private Repair createElsewhere(
-            String topic, String cluster, QueueData model, TopicAttributes attributes, List<TopicQueueEntry> present) {
+            String topic, String cluster, QueueData model, List<TopicQueueEntry> present, List<RemovedQueues> lost) {
         if (replacements == null) {
             replacements = states.groups().values().stream()
                     .filter(group -> states.of(group.brokerName()) == GroupState.IN_SERVICE)
@@ -305,32 +299,35 @@ final class TopicDiagnosis {
                     .collect(Collectors.groupingBy(
                             BrokerData::cluster, Collectors.mapping(BrokerData::brokerName, Collectors.toList())));
         }
-        Set<String> withTopic =
-                present.stream().map(TopicQueueEntry::brokerName).collect(Collectors.toSet());
+        Set<String> withTopic = present.stream()
+                .filter(entry -> !TopicCommands.isHalfAdded(entry))
+                .map(TopicQueueEntry::brokerName)
+                .collect(Collectors.toSet());
+        List<TopicQueueEntry> all = Stream.concat(
+                        present.stream(),
+                        lost.stream()
+                                .map(row -> new TopicQueueEntry(row.queues(), PermOverride.NONE, row.attributes())))
+                .toList();
         return replacements.getOrDefault(cluster, List.of()).stream()
                 .filter(group -> !withTopic.contains(group))
                 .findFirst()
-                .map(group -> create(topic, model, attributes, group))
+                .map(group -> repairOn(group, topic, model, () -> commands.copy(topic, model, all, group)))
                 .filter(Repair::hasCommands)
                 .orElse(Repair.NONE);
     }
 
     Repair create(String topic, QueueData queues, TopicAttributes attributes, String group) {
-        return repairOn(
-                group, topic, queues, master -> inspection.topicCommands().create(topic, queues, attributes, master));
+        return repairOn(group, topic, queues, () -> commands.create(topic, queues, attributes, group));
     }
 
     /** Returns the command that gives a reduced topic its earlier queues and attributes. */
     Repair restore(String topic, TopicQueueEntry earlier, TopicQueueEntry current) {
         return repairOn(
-                earlier.brokerName(),
-                topic,
-                earlier.declared(),
-                master -> inspection.topicCommands().restore(topic, earlier, current, master));
+                earlier.brokerName(), topic, earlier.declared(), () -> commands.restore(topic, earlier, current));
     }
 
     /** Only a group in service gets a command, because a change of its topics can end a drain. Brokers reject system topics. */
-    private Repair repairOn(String group, String topic, QueueData queues, Function<String, Repair> commandForMaster) {
+    private Repair repairOn(String group, String topic, QueueData queues, Supplier<Repair> command) {
         if (sources.routes().isStatic(topic) || sources.removals().topics().wasStatic(topic)) {
             return Repair.omitting(Phrase.of("No command for {}: updateTopic cannot create a static topic.", topic));
         } else if (TopicKind.of(topic, name -> name.equals(queues.brokerName())) != TopicKind.NORMAL) {
@@ -338,7 +335,7 @@ final class TopicDiagnosis {
         }
         return states.masterOf(group)
                 .filter(master -> states.of(group) == GroupState.IN_SERVICE)
-                .map(commandForMaster)
+                .map(_ -> command.get())
                 .map(
                         repair -> (queues.perm() & PermName.WRITE) != 0
                                 ? repair

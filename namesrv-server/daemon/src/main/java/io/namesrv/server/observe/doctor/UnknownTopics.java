@@ -16,7 +16,6 @@ import io.namesrv.server.peer.compare.ComparisonResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Describes topics that have never existed, as far as this server knows. An instance serves one run or request. */
@@ -28,6 +27,7 @@ final class UnknownTopics {
     private static final QueueData DEFAULT_QUEUES = new QueueData("", 8, 8, PermName.READ | PermName.WRITE, 0);
 
     private final Inspection inspection;
+    private final TopicCommands commands;
 
     /** The groups without a master whose topics are unknown. */
     private final List<String> absent;
@@ -45,6 +45,7 @@ final class UnknownTopics {
         ClusterSources sources = inspection.sources();
         GroupStates states = inspection.states();
         this.inspection = inspection;
+        this.commands = diagnosis.commands();
         this.absent = Stream.of(states.outages().stream().map(Outage::group), states.groups().keySet().stream())
                 .flatMap(groups -> groups)
                 .filter(group -> states.masterOf(group).isEmpty() && !states.hasTopics(group))
@@ -110,7 +111,13 @@ final class UnknownTopics {
         } else if (cluster.groups().isEmpty()) {
             return Repair.omitting(Phrase.of("No command creates a topic while no group is in service."));
         }
-        return cluster.createOnAllGroups(
-                topic, DEFAULT_QUEUES, TopicAttributes.NONE, Set.of(), inspection.topicCommands());
+        return cluster.complete()
+                ? inspection
+                        .suggester()
+                        .updateTopic(topic, DEFAULT_QUEUES)
+                        .with("-c", cluster.name())
+                        .toRepair(topic)
+                : Repair.all(cluster.groups().keySet().stream()
+                        .map(group -> commands.create(topic, DEFAULT_QUEUES, TopicAttributes.NONE, group)));
     }
 }

@@ -187,8 +187,13 @@ public final class ClusterLayout {
 
     /** Returns the order configuration of a topic. If the topic has none, the result is valid and has no queues. */
     public OrderConf orderConf(String topic) {
+        return parseOrderConf(orderConfs.getOrDefault(topic, ""));
+    }
+
+    /** Parses an order configuration that can name the groups of this layout. */
+    public OrderConf parseOrderConf(String value) {
         return OrderConf.parse(
-                orderConfs.getOrDefault(topic, ""),
+                value,
                 group -> states().groups().containsKey(group)
                         || states().outageOf(group).isPresent());
     }

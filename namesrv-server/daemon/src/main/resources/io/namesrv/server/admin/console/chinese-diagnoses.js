@@ -3,8 +3,8 @@ export const CHINESE_DIAGNOSES = {
   // the meaning and the advice of each check
   'Correct the name or the namespace in the client, or create the topic.':
     '更正客户端中的主题名或命名空间，或创建该主题。',
-  'If the name is right, create the topic. Check that the command selects the right cluster.':
-    '如果名称无误，请创建该主题。请确认命令所选的集群正确。',
+  'If the name is right, create the topic. Check that the command selects the right cluster. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果名称无误，请创建该主题。请确认命令所选的集群正确。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Clients of this name server do not find the skipped topics on this broker group.':
     '使用本节点的客户端在该 Broker 组上找不到被跳过的主题。',
   'Delete topics that are not needed, or raise the setting in the configuration file and restart.':
@@ -14,8 +14,8 @@ export const CHINESE_DIAGNOSES = {
     '只有在其他节点仍能确认该 Broker 时，客户端才能获得它的路由。',
   'The broker stays in the routes until it expires. If it is down, requests to it time out.':
     '该 Broker 在超时之前仍留在路由中。如果它已宕机，发往它的请求会超时。',
-  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on each name server. The entry ends after a day.':
-    '启动该 Broker。如果是有意下线，请在每个节点上执行 mqnamesrv dismiss 并指定其名称。该问题一天后自动消失。',
+  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on each name server. Without that, this finding ends after a day, but the topics of a removed group stay remembered for 14 days.':
+    '启动该 Broker。如果是有意下线，请在每个节点上执行 mqnamesrv dismiss 并指定其名称。否则，该问题一天后消失，但已下线的组的主题仍会被记住 14 天。',
   'Producers cannot send to the group.': '生产者无法向该 Broker 组发送消息。',
   'Start the master. If a controller manages the group, check the controller, or choose a master with mqadmin electMaster.':
     '启动 Master。如果该组由 Controller 管理，请检查 Controller，或用 mqadmin electMaster 指定 Master。',
@@ -43,19 +43,43 @@ export const CHINESE_DIAGNOSES = {
   'Check that a majority of the DLedger group is running, and that its members can reach each other.':
     '确认 DLedger 组的多数成员正在运行，且成员之间能够互相连接。',
   'Consumers never receive the messages in the additional write queues.': '消费者永远收不到多出的写队列中的消息。',
-  'Raise the number of read queues. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '增加读队列数。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'Restart all consumers with CONSUME_FROM_FIRST_OFFSET as in docs/operate.md#add-queues-to-a-topic, or they skip these messages. Then remove the comment sign from the commands, which raise the number of read queues.':
+    '先按 docs/zh-CN/operate.md 中的“为主题增加队列”，以 CONSUME_FROM_FIRST_OFFSET 重启所有消费者，否则它们会跳过这些消息。然后去掉命令前的注释符，这些命令会增加读队列数。',
+  'A proxy takes the type of a topic from one of its brokers, and rejects messages of another type.':
+    'Proxy 只从主题的某一个 Broker 获取消息类型，并拒绝其他类型的消息。',
+  'Choose the right type, and set it on the other groups with mqadmin updateTopic -a +message.type=TYPE. Also give their present -r, -w and -p, or mqadmin resets them.':
+    '确定正确的类型，并用 mqadmin updateTopic -a +message.type=TYPE 在其余各组上设置。请同时给出它们当前的 -r、-w 和 -p，否则 mqadmin 会重置这些值。',
+  '{} has different message types: {}.':
+    '{0} 的消息类型不一致：{1}。',
+  '{} on {}':
+    '{1} 上为 {0}',
+  'No command for {}: its groups have different message types.':
+    '没有针对 {0} 的命令：它在各组上的消息类型不一致。',
+  'No command for {}: updateTopic would clear its order flag, or change its order configuration.':
+    '没有针对 {0} 的命令：updateTopic 会清除它的顺序标志，或改变它的顺序消息配置。',
+  'No command for {} on {}: repair write_queues_exceed_read first.':
+    '没有针对 {1} 上的 {0} 的命令：请先修复 write_queues_exceed_read。',
+  'No command sets {} of {} on {}: the release of that master does not know it.':
+    '没有命令在 {2} 上设置 {1} 的 {0}：该 Master 的版本不支持它。',
+  'No command sets the order flag of {}, because updateTopic -o would change its order configuration.':
+    '没有命令设置 {0} 的顺序标志，因为 updateTopic -o 会改变它的顺序消息配置。',
+  'Use mqadmin 5.0.0 or later, because earlier releases lack -a.':
+    '请使用 5.0.0 或更高版本的 mqadmin，因为更早的版本没有 -a。',
+  '{} Queues on {} are not yet open for writing.':
+    '{0}{1} 上的队列尚未开放写入。',
+  'An order configuration is malformed. The command replaces it with the valid value of the other name servers. If there is no command, run mqadmin updateOrderConf with the right value.':
+    '有一个顺序消息配置格式错误。该命令会用其他节点上的有效值替换它。如果没有给出命令，请用正确的值执行 mqadmin updateOrderConf。',
   'The topic fails with its broker. Automatically created topics often end up like this.':
     '该 Broker 故障时主题即不可用。自动创建的主题经常如此。',
-  'Create the topic on more groups. More queues change the queue of a message key, so silence topics that need a strict order. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '在更多 Broker 组上创建该主题。增加队列会改变消息 Key 对应的队列，因此要求严格顺序的主题请屏蔽此问题。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'Create the topic on more groups. More queues change the queue of a message key, so silence topics that need a strict order. Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.':
+    '在更多 Broker 组上创建该主题。增加队列会改变消息 Key 对应的队列，因此要求严格顺序的主题请屏蔽此问题。sleep 期间请保持所有消费者运行；如果中途中断，请重新执行全部命令。如果发送已经失败，命令中没有 sleep，此时消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'The broker gets no messages of these topics. A new broker does not copy topics from the other brokers.':
     '该 Broker 收不到这些主题的消息。新的 Broker 不会从其他 Broker 复制主题。',
-  'Create the topics on the broker. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '在该 Broker 上创建这些主题。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'Create the topics on the broker. Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.':
+    '在该 Broker 上创建这些主题。sleep 期间请保持所有消费者运行；如果中途中断，请重新执行全部命令。如果发送已经失败，命令中没有 sleep，此时消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Brokers with more queues get more messages.': '队列多的 Broker 会收到更多消息。',
-  'Add queues to the smaller brokers; messages in removed queues cannot be read. More queues change the queue of a message key. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '为队列少的 Broker 增加队列；队列被删除后，其中的消息无法读取。增加队列会改变消息 Key 对应的队列。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'Add queues to the smaller brokers; messages in removed queues cannot be read. More queues change the queue of a message key. Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.':
+    '为队列少的 Broker 增加队列；队列被删除后，其中的消息无法读取。增加队列会改变消息 Key 对应的队列。sleep 期间请保持所有消费者运行；如果中途中断，请重新执行全部命令。如果发送已经失败，命令中没有 sleep，此时消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Producers do not use the broker, except for order topics.': '生产者不会使用该 Broker，有顺序消息配置的主题除外。',
   'Clients get different responses from different name servers.': '客户端从不同的 NameServer 得到不同的响应。',
   'The command sets the most frequent value, or the value of this name server in a tie. If there is no command, change the configuration file and restart.':
@@ -485,8 +509,8 @@ export const CHINESE_DIAGNOSES = {
     '这次离线发生在本节点启动之前，尚未得到确认。',
   '{} This is from before the start of this name server, and is not yet confirmed.':
     '{0}这是本节点启动之前的记录，尚未得到确认。',
-  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. The entry ends after a day.':
-    '请启动该 Broker。如果是有意下线，请执行 mqnamesrv dismiss 并给出其名称。该条目会在一天后消失。',
+  'Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. Without that, this finding ends after a day, but the topics of a removed group stay remembered for 14 days.':
+    '请启动该 Broker。如果是有意下线，请执行 mqnamesrv dismiss 并给出其名称。否则，该问题一天后消失，但已下线的组的主题仍会被记住 14 天。',
   '{} If brokers were removed on purpose, run mqnamesrv dismiss NAME.':
     '{0}如果这些 Broker 是有意下线的，请执行 mqnamesrv dismiss NAME。',
   '{} This is not yet confirmed, because brokers still have time to register.':
@@ -518,10 +542,10 @@ export const CHINESE_DIAGNOSES = {
     '检查这些 Broker 的共同依赖，例如网络、存储或最近的发布。',
   'Check from another machine whether the brokers run, before you restart them.':
     '重启之前，先从另一台机器确认这些 Broker 是否在运行。',
-  'If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. If the topics were deleted, moved or changed on purpose, run mqnamesrv dismiss with the name of the group on each name server. Otherwise, the commands restore them. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请先阅读 docs/zh-CN/operate.md 中的“更换 Master 的存储”。如果这些主题是有意删除、迁移或修改的，请在每个节点上执行 mqnamesrv dismiss 并给出组名。否则，这些命令会恢复它们。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
-  'If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. If the topics were deleted, moved or changed on purpose, run mqnamesrv dismiss with the name of the group on each name server. Otherwise, the commands restore them. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
-    '如果 Master 的存储已丢失，请先阅读 docs/zh-CN/operate.md 中的“更换 Master 的存储”。如果这些主题是有意删除、迁移或修改的，请在每个节点上执行 mqnamesrv dismiss 并给出组名。否则，这些命令会恢复它们。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. If the topics were deleted, moved or changed on purpose, run mqnamesrv dismiss with the name of the group on each name server. Otherwise, the commands restore them. Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失，请先阅读 docs/zh-CN/operate.md 中的“更换 Master 的存储”。如果这些主题是有意删除、迁移或修改的，请在每个节点上执行 mqnamesrv dismiss 并给出组名。否则，这些命令会恢复它们。sleep 期间请保持所有消费者运行；如果中途中断，请重新执行全部命令。如果发送已经失败，命令中没有 sleep，此时消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
+  'If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. If the topics were deleted, moved or changed on purpose, run mqnamesrv dismiss with the name of the group on each name server. Otherwise, the commands restore them. This name server has seen some topics only as read-only, and does not know their declared permission, so check -p. Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.':
+    '如果 Master 的存储已丢失，请先阅读 docs/zh-CN/operate.md 中的“更换 Master 的存储”。如果这些主题是有意删除、迁移或修改的，请在每个节点上执行 mqnamesrv dismiss 并给出组名。否则，这些命令会恢复它们。本节点只见过某些主题的只读状态，因而不知道 Broker 声明的权限，请核对 -p。sleep 期间请保持所有消费者运行；如果中途中断，请重新执行全部命令。如果发送已经失败，命令中没有 sleep，此时消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. If the topics were deleted, moved or changed on purpose, run mqnamesrv dismiss with the name of the group on each name server. No command is suggested, because the group is not in service, or the topics are static. Restore them with mqadmin at a running master. Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.':
     '如果 Master 的存储已丢失，请先阅读 docs/zh-CN/operate.md 中的“更换 Master 的存储”。如果这些主题是有意删除、迁移或修改的，请在每个节点上执行 mqnamesrv dismiss 并给出组名。该组未在正常服务，或这些主题是静态主题，因此没有给出命令。请用 mqadmin 在运行中的 Master 上恢复它们。消费者可能跳过新队列中最早的消息，请先阅读 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'Repeat this query in a minute.': '请一分钟后再查询。',

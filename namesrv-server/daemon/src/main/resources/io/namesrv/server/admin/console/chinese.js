@@ -424,6 +424,7 @@ export const CHINESE = {
   'Broker addresses that clients cannot use': '客户端无法使用的 Broker 地址',
   'Brokers with conflicting names or addresses': '名称或地址冲突的 Broker',
   'More write queues than read queues': '写队列多于读队列',
+  'Topics with different message types': '消息类型不一致的主题',
   'Brokers without a role': '没有角色的 Broker',
   'Drained groups': '已摘流的 Broker 组',
   'Topics on only one broker group': '只在一个 Broker 组上的主题',

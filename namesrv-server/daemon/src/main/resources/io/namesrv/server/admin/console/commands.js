@@ -16,7 +16,16 @@ export const commandBlock = (lines, object) =>
   lines.length > 0 &&
   h.pre({tabindex: lines.length > LINES_MAX && 0}, copyable(script(lines), t`commands for ${object}`));
 
-const commandsOf = findings => [...new Set(findings.flatMap(finding => finding.commands))];
+/** Separates the commands that add queues for reading from those that open them for writing. */
+const WAIT = 'sleep 120';
+
+/** Joins the distinct commands of several lists, so that all first steps precede one wait. */
+function joinCommands(lists) {
+  const waitIn = lines => (lines.includes(WAIT) ? lines.indexOf(WAIT) : lines.length);
+  const before = new Set(lists.flatMap(lines => lines.slice(0, waitIn(lines))));
+  const fromWait = new Set(lists.flatMap(lines => lines.slice(waitIn(lines))));
+  return [...before, ...fromWait];
+}
 
 /** Translates a comment. The server has escaped and quoted its names. */
 const textOf = ({text, pattern, values}) => (pattern ? t(pattern.split('{}'), ...values.map(textOf)) : text);
@@ -35,7 +44,7 @@ async function loadScript(name, repair, ids) {
   const sentences = [...pages.flatMap(page => page.warnings), ...pages.flatMap(page => page.omissions)];
   return {
     comments: [...new Set(sentences.map(sentence => `# ${textOf(sentence)}`))],
-    commands: [...new Set(pages.flatMap(page => page.items))],
+    commands: joinCommands(pages.map(page => page.items)),
   };
 }
 
@@ -59,7 +68,7 @@ async function deliverAll(name, load, deliver) {
  * that the page omits. A partial block starts with a comment, so that its copy is marked as incomplete too.
  */
 export function repairBlock(name, findings, hasOthers) {
-  const commands = commandsOf(findings);
+  const commands = joinCommands(findings.map(finding => finding.commands));
   const [{object, repair}] = findings;
   const isPartial = hasOthers || findings.some(({moreCommands, omissions}) => moreCommands || omissions.length > 0);
   if (!isPartial || commands.length === 0) return commandBlock(commands, object);

@@ -54,6 +54,7 @@ const CHECKS = {
   broker_address_unusable: [t`Broker addresses that clients cannot use`, 'brokers'],
   broker_identity_contested: [t`Brokers with conflicting names or addresses`, 'brokers'],
   write_queues_exceed_read: [t`More write queues than read queues`, 'topics'],
+  message_types_differ: [t`Topics with different message types`, 'topics'],
   member_without_role: [t`Brokers without a role`, 'brokers'],
   group_drained: [t`Drained groups`, 'brokers'],
   topic_on_one_broker: [t`Topics on only one broker group`, 'topics'],

@@ -329,7 +329,7 @@ class DiagnosesDaemonTest extends ProblemsFixture {
         assertThat(problems())
                 .containsExactly(
                         "write_queues_exceed_read: orders has 8 write queues but 4 read queues on b1.",
-                        "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -b 10.1.0.2:10911");
+                        "# mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -b 10.1.0.2:10911");
     }
 
     @Test

@@ -76,6 +76,14 @@ class EarlierTopicsDaemonTest {
         return server.commands("topic_unavailable", "master_lacks_topics");
     }
 
+    /** Returns the commands for topics that were created again with four queues. */
+    private static List<String> commandsForReduced(List<String> topics) {
+        List<String> last = commandsFor(topics);
+        return Stream.of(last.stream().map(line -> line.replace("-w 8", "-w 4")), Stream.of("sleep 120"), last.stream())
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
     private static List<String> commandsFor(List<String> topics) {
         return topics.stream()
                 .map(topic -> "mqadmin updateTopic -t " + topic + " -r 8 -w 8 -p 6 -b " + MASTER)
@@ -228,7 +236,10 @@ class EarlierTopicsDaemonTest {
         settle(store(2, new Topic("orders")), neighbour);
 
         assertThat(commands())
-                .containsExactly("mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -a '+message.type=FIFO' -b " + MASTER);
+                .containsExactly(
+                        "mqadmin updateTopic -t orders -r 8 -w 4 -p 6 -a '+message.type=FIFO' -b " + MASTER,
+                        "sleep 120",
+                        "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -a '+message.type=FIFO' -b " + MASTER);
     }
 
     @Test
@@ -397,7 +408,10 @@ class EarlierTopicsDaemonTest {
 
         settle(store(1, new Topic("orders")).addr("10.9.0.2:10911"));
 
-        assertThat(commands()).hasSize(3).allMatch(command -> command.endsWith("-r 8 -w 8 -p 6 -b 10.9.0.2:10911"));
+        assertThat(commands())
+                .hasSize(5)
+                .filteredOn(command -> command.endsWith("-r 8 -w 8 -p 6 -b 10.9.0.2:10911"))
+                .hasSize(3);
     }
 
     @ParameterizedTest
@@ -415,7 +429,7 @@ class EarlierTopicsDaemonTest {
         settle(store(1), slave);
         settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), slave);
 
-        assertThat(commands()).isEqualTo(commandsFor(TOPICS));
+        assertThat(commands()).isEqualTo(commandsForReduced(TOPICS));
     }
 
     @Test
@@ -425,7 +439,7 @@ class EarlierTopicsDaemonTest {
 
         settle(store(300, new Topic("bills").queues(8), new Topic("orders"), new Topic("payments").queues(8)));
 
-        assertThat(commands()).isEqualTo(commandsFor(List.of("orders")));
+        assertThat(commands()).isEqualTo(commandsForReduced(List.of("orders")));
         assertThat(server.firstSteps("master_lacks_topics"))
                 .containsExactly(
                         "Since its return, the master of b1 has fewer read queues or another message type for 1 of its 3 topics.");
@@ -589,7 +603,7 @@ class EarlierTopicsDaemonTest {
 
         settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), sloppy);
 
-        assertThat(commands()).isEqualTo(commandsFor(TOPICS));
+        assertThat(commands()).isEqualTo(commandsForReduced(TOPICS));
     }
 
     @Test
@@ -718,7 +732,7 @@ class EarlierTopicsDaemonTest {
     }
 
     @Test
-    void command_for_an_order_topic_keeps_the_flag_and_the_order_of_the_groups() throws Exception {
+    void command_for_an_order_topic_leaves_the_flag_to_its_order_configuration() throws Exception {
         server.daemon.request(Request.of(RequestCode.PUT_KV_CONFIG)
                 .with("namespace", KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG)
                 .with("key", "orders")
@@ -729,8 +743,10 @@ class EarlierTopicsDaemonTest {
         settle(store(1), broker(2, "orders"));
 
         assertThat(commands())
-                .containsExactly("mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -o true -b " + MASTER
-                        + " && mqadmin updateOrderConf -t orders -m put -v 'b2:4;b1:8'");
+                .containsExactly(
+                        "mqadmin updateTopic -t orders -r 8 -w 0 -p 4 -b " + MASTER,
+                        "sleep 120",
+                        "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -b " + MASTER);
     }
 
     @Test
@@ -739,6 +755,8 @@ class EarlierTopicsDaemonTest {
 
         assertThat(server.commands("topic_on_one_broker"))
                 .containsExactly(
+                        "mqadmin updateTopic -t orders -r 8 -w 0 -p 4 -a '+message.type=FIFO' -b 10.1.0.3:10911",
+                        "sleep 120",
                         "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -a '+message.type=FIFO' -b 10.1.0.3:10911");
     }
 

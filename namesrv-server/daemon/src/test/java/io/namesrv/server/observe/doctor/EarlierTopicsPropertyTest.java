@@ -253,7 +253,7 @@ final class EarlierTopicsPropertyTest {
 
     private void runCommands() throws Exception {
         for (JSONObject finding : findings()) {
-            for (String line : finding.getList("commands", String.class)) {
+            for (String line : withoutFirstSteps(finding.getList("commands", String.class))) {
                 Matcher command = COMMAND.matcher(line.replaceAll(" -n \\S+", ""));
                 assertThat(command.matches()).as(line).isTrue();
                 run(command, groups.get(Integer.parseInt(command.group(6)) - 1));
@@ -264,6 +264,17 @@ final class EarlierTopicsPropertyTest {
                 .forEach(group -> assertThat(group.lost)
                         .as("%s after %s", group.name, history)
                         .isEmpty());
+    }
+
+    /** This world has no consumers. {@code RepairScriptsPropertyTest} runs both steps. */
+    private static List<String> withoutFirstSteps(List<String> commands) {
+        List<String> lines = new ArrayList<>(commands);
+        int wait = lines.indexOf("sleep 120");
+        if (wait >= 0) {
+            int pairs = lines.size() - wait - 1;
+            lines.subList(wait - pairs, wait + 1).clear();
+        }
+        return lines;
     }
 
     private void run(Matcher command, StoreWorld group) {

@@ -61,6 +61,14 @@ class LostStoreDaemonTest {
         return server.commands("topic_unavailable", "master_lacks_topics");
     }
 
+    /** Returns the commands for topics that were created again with four queues. */
+    private static List<String> commandsForReduced(List<String> topics) {
+        List<String> last = commandsFor(topics);
+        return Stream.of(last.stream().map(line -> line.replace("-w 8", "-w 4")), Stream.of("sleep 120"), last.stream())
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
     private static List<String> commandsFor(List<String> topics) {
         return topics.stream()
                 .map(topic -> "mqadmin updateTopic -t " + topic + " -r 8 -w 8 -p 6 -b 10.1.0.2:10911")
@@ -104,7 +112,7 @@ class LostStoreDaemonTest {
                 .asString()
                 .startsWith(
                         "warning master_lacks_topics: The master of b1 has fewer read queues than before its return: orders-0");
-        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsForReduced(TOPICS));
         assertThat(server.explain("orders-7").get(0))
                 .startsWith("Clients of orders-7 can fail, or miss messages. The master of b1 has fewer read queues");
 
@@ -123,8 +131,9 @@ class LostStoreDaemonTest {
 
         server.register(newStore(601, 8, TOPICS));
         assertThat(server.commands("topic_on_one_broker", "uneven_queues"))
-                .hasSize(300)
-                .allMatch(command -> command.contains(" -r 8 -w 8 "));
+                .hasSize(602)
+                .filteredOn(command -> command.contains(" -r 8 -w 8 -p 6 "))
+                .hasSize(300);
     }
 
     @Test
@@ -152,7 +161,10 @@ class LostStoreDaemonTest {
         assertThat(server.problems()).anyMatch(problem -> problem.contains("master_lacks_topics"));
 
         server.register(recreated);
-        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS));
+        assertThat(commands())
+                .hasSize(TOPICS.size() + 2)
+                .containsAll(commandsFor(TOPICS))
+                .endsWith(commandsForReduced(List.of("orders-0")).toArray(String[]::new));
     }
 
     @Test
@@ -267,7 +279,7 @@ class LostStoreDaemonTest {
         server.daemon.request(deletion.with("topic", "orders-0").with("clusterName", "c1"));
         server.daemon.request(deletion.with("topic", "orders-1").with("clusterName", "other"));
 
-        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsFor(TOPICS.subList(1, 300)));
+        assertThat(commands()).containsExactlyInAnyOrderElementsOf(commandsForReduced(TOPICS.subList(1, 300)));
     }
 
     @Test

@@ -29,6 +29,8 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
     private static final String PROBLEM = "topic_unavailable: " + CAUSE;
     private static final String WARNING = "master_lacks_topics: " + CAUSE;
     private static final String REPAIR = "mqadmin updateTopic -t orders -r 4 -w 4 -p 6 -b 10.1.0.2:10911";
+    private static final String FIRST_STEP = REPAIR.replace("-w 4 -p 6", "-w 0 -p 4");
+    private static final String WAIT = "sleep 120";
     private static final String NOT_CONFIRMED = "permission 4, not confirmed by the master";
 
     private static final Topic OWN = new Topic("b1");
@@ -82,7 +84,7 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         returnWithoutOrders();
 
         assertThat(perms(daemon, "orders")).isEqualTo(Map.of("b1", 4, "b2", 6));
-        assertThat(problems()).containsExactly(WARNING, REPAIR);
+        assertThat(problems()).containsExactly(WARNING, FIRST_STEP, WAIT, REPAIR);
         assertThat(unavailableTopics()).isZero();
         assertThat(verdict("orders"))
                 .containsExactly(
@@ -90,6 +92,8 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
                         "Producers use 1 of its 2 groups: b1 stopped registering it.",
                         CAUSE,
                         Advice.RESTORE_TOPICS.text(),
+                        FIRST_STEP,
+                        WAIT,
                         REPAIR);
         assertThat(permissionSteps("orders")).containsExactly(NOT_CONFIRMED, "permission 6, as declared by the broker");
 
@@ -320,8 +324,10 @@ final class ReturningMasterDaemonTest extends ProblemsFixture {
         assertThat(problems())
                 .startsWith(
                         WARNING.replace("orders", "orders and single") + creation,
-                        REPAIR,
-                        REPAIR.replace("orders", "single"));
+                        REPAIR.replace("orders", "single"),
+                        FIRST_STEP,
+                        WAIT,
+                        REPAIR);
         assertThat(unavailableTopics()).isZero();
         assertThat(verdict("single"))
                 .startsWith(

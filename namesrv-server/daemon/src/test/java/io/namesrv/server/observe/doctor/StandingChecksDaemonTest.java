@@ -35,7 +35,8 @@ class StandingChecksDaemonTest extends ChecksFixture {
                 .restart();
         daemon.register(broker(1, "t1", "t2"), broker(2, "t1"));
 
-        assertThat(findings()).endsWith("mqadmin updateTopic -n 'ns1:9876;ns2:9876' -t t2 -r 4 -w 4 -p 6 -c c1");
+        assertThat(findings())
+                .endsWith("mqadmin updateTopic -n 'ns1:9876;ns2:9876' -t t2 -r 4 -w 4 -p 6 -b 10.1.0.3:10911");
     }
 
     @Test
@@ -55,9 +56,11 @@ class StandingChecksDaemonTest extends ChecksFixture {
         daemon.register(broker(1, "t1"), broker(2, "t1"), broker(3), broker(4), broker(5));
 
         assertThat(findings())
-                .hasSize(6)
+                .hasSize(12)
                 .startsWith(
                         "broker_without_topics: b3 lacks 1 of the topics of cluster c1. [t1]",
+                        "mqadmin updateTopic -t t1 -r 4 -w 0 -p 4 -b 10.1.0.4:10911",
+                        "sleep 120",
                         "mqadmin updateTopic -t t1 -r 4 -w 4 -p 6 -b 10.1.0.4:10911");
     }
 
@@ -66,6 +69,8 @@ class StandingChecksDaemonTest extends ChecksFixture {
         daemon.register(broker(1, "t1", "t2"), broker(2, "t1", "t2"), broker(3, "t1"));
         awaitFindings(
                 "broker_without_topics: b3 lacks 1 of the topics of cluster c1. [t2]",
+                "mqadmin updateTopic -t t2 -r 4 -w 0 -p 4 -b 10.1.0.4:10911",
+                "sleep 120",
                 "mqadmin updateTopic -t t2 -r 4 -w 4 -p 6 -b 10.1.0.4:10911");
 
         daemon.request(Request.of(UPDATE_NAMESRV_CONFIG).body("checksSilenced=broker_without_topics:t2"));
@@ -79,6 +84,8 @@ class StandingChecksDaemonTest extends ChecksFixture {
 
         awaitFindings(
                 "topic_on_one_broker: t2 is only on b1, although cluster c1 has more broker groups. [b1]",
+                "mqadmin updateTopic -t t2 -r 4 -w 0 -p 4 -b 10.1.0.3:10911",
+                "sleep 120",
                 "mqadmin updateTopic -t t2 -r 4 -w 4 -p 6 -b 10.1.0.3:10911",
                 "group_drained: b3 is drained. []",
                 "mqnamesrv drain b3 --undo");
@@ -95,6 +102,8 @@ class StandingChecksDaemonTest extends ChecksFixture {
 
         awaitFindings(
                 "uneven_queues: t1 has up to 8 read and 8 write queues on a broker group, but fewer on b1. [b1]",
+                "mqadmin updateTopic -t t1 -r 8 -w 4 -p 6 -b 10.1.0.2:10911",
+                "sleep 120",
                 "mqadmin updateTopic -t t1 -r 8 -w 8 -p 6 -b 10.1.0.2:10911");
     }
 
@@ -131,12 +140,12 @@ class StandingChecksDaemonTest extends ChecksFixture {
     void new_brokers_are_reported_until_they_have_all_topics() throws Exception {
         String[] topics = IntStream.range(0, 150).mapToObj(i -> "t" + i).toArray(String[]::new);
         daemon.register(broker(1, topics), broker(2, topics), broker(3, "t0"), broker(4, "t0"));
-        assertThat(findings()).hasSize(202).first().asString().startsWith("broker_without_topics: b3 lacks 149 ");
+        assertThat(findings()).hasSize(200).first().asString().startsWith("broker_without_topics: b3 lacks 149 ");
 
         String[] most = Arrays.copyOf(topics, 149);
         daemon.register(broker(3, most).counter(2), broker(4, most).counter(2));
         assertThat(findings())
-                .hasSize(4)
+                .hasSize(8)
                 .startsWith("broker_without_topics: b3 lacks 1 of the topics of cluster c1. [t149]");
     }
 

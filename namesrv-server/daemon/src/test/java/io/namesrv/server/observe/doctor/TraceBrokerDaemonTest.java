@@ -43,6 +43,8 @@ class TraceBrokerDaemonTest extends ChecksFixture {
         assertThat(findings())
                 .containsExactly(
                         "topic_on_one_broker: t2 is only on b1, although cluster c1 has more broker groups. [b1]",
+                        "mqadmin updateTopic -t t2 -r 4 -w 0 -p 4 -b 10.1.0.3:10911",
+                        "sleep 120",
                         "mqadmin updateTopic -t t2 -r 4 -w 4 -p 6 -b 10.1.0.3:10911");
         assertThat(commandsFor("payments"))
                 .containsExactly(
@@ -71,6 +73,8 @@ class TraceBrokerDaemonTest extends ChecksFixture {
         assertThat(findings())
                 .containsExactly(
                         "broker_without_topics: b3 lacks 1 of the topics of cluster c1. [t1]",
+                        "mqadmin updateTopic -t t1 -r 4 -w 0 -p 4 -b 10.1.0.4:10911",
+                        "sleep 120",
                         "mqadmin updateTopic -t t1 -r 4 -w 4 -p 6 -b 10.1.0.4:10911");
     }
 

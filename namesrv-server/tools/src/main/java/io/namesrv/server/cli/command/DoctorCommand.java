@@ -11,6 +11,7 @@ import io.namesrv.server.cli.output.Table;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CheckReport;
 import io.namesrv.server.observe.doctor.finding.CheckResult;
+import io.namesrv.server.observe.doctor.finding.CommandList;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
 import io.namesrv.server.observe.doctor.finding.Script;
 import java.util.Comparator;
@@ -65,11 +66,11 @@ public final class DoctorCommand extends AdminCommand {
         return ExitCode.SUCCESS;
     }
 
-    /** Joins all pages. Several findings can have the same command, such as the end of a drain. */
+    /** Joins all pages, so that the script waits only once. Several findings can have the same command, such as the end of a drain. */
     private Script readScript(AdminClient client, String check) throws CliException {
         String path = "/api/v1/checks/" + AdminClient.urlEncode(check) + "/commands?unlimited=true"
                 + AdminClient.parameter("repair", repair.map(UserText::strip));
-        Set<String> commands = new LinkedHashSet<>();
+        CommandList commands = new CommandList();
         Set<Phrase> warnings = new LinkedHashSet<>();
         Set<Phrase> omissions = new LinkedHashSet<>();
         Optional<String> cursor = Optional.empty();
@@ -80,7 +81,7 @@ public final class DoctorCommand extends AdminCommand {
             omissions.addAll(page.omissions());
             cursor = page.next();
             if (cursor.isEmpty()) {
-                return new Script(List.copyOf(commands), List.copyOf(warnings), List.copyOf(omissions), cursor);
+                return new Script(commands.lines(), List.copyOf(warnings), List.copyOf(omissions), cursor);
             }
         }
         throw client.unexpected("the list of commands does not end");

@@ -4,6 +4,7 @@ import io.namesrv.core.Plurals;
 import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.finding.CommandList;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.observe.doctor.finding.OutageSummary;
 import io.namesrv.server.observe.doctor.finding.ProblemList;
@@ -47,6 +48,7 @@ public final class ProblemPrinter {
     /** The risks that cannot explain why a broker has failed. Many clusters always have some of them. */
     private static final Set<String> UNRELATED_RISKS = Set.of(
             CheckName.WRITE_QUEUES_EXCEED_READ.label(),
+            CheckName.MESSAGE_TYPES_DIFFER.label(),
             CheckName.TOPIC_ON_ONE_BROKER.label(),
             CheckName.BROKER_WITHOUT_TOPICS.label(),
             CheckName.UNEVEN_QUEUES.label(),
@@ -282,8 +284,9 @@ public final class ProblemPrinter {
     }
 
     public void printCommands(List<String> commands) {
-        commands.stream().limit(limit).forEach(this::printCommand);
-        printMore("    ", commands.size() - limit, "more command");
+        List<String> shown = CommandList.shorten(commands, limit);
+        shown.forEach(this::printCommand);
+        printMore("    ", commands.size() - shown.size(), "more command");
     }
 
     /** Prints the input of a shell: the warnings and omissions as comments, and then the commands. */

@@ -117,6 +117,20 @@ final class DisagreementsDaemonTest {
 
     @MostlyWaits
     @Test
+    void malformed_order_configuration_is_not_copied_although_it_is_the_latest_change() throws Exception {
+        startBeside("127.0.0.1:" + peer.port());
+        change(peer, put("orders", "b1:4").with("namespace", "ORDER_TOPIC_CONFIG"));
+        change(daemon, put("orders", "b1;4").with("namespace", "ORDER_TOPIC_CONFIG"));
+        change(daemon, put("bills", "b1;4").with("namespace", "ORDER_TOPIC_CONFIG"));
+
+        await().untilAsserted(() -> assertThat(status())
+                .contains("ORDER_TOPIC_CONFIG/bills differs", "OWN has \"b1;4\"; PEER has \"b1:4\"."));
+        assertThat(status().lines().filter(line -> line.contains("KvConfig -n")))
+                .containsExactly("    mqadmin updateKvConfig -n 'OWN;PEER' -s ORDER_TOPIC_CONFIG -k orders -v b1:4");
+    }
+
+    @MostlyWaits
+    @Test
     void drain_and_key_of_unknown_age_at_apache_are_not_removed() throws Exception {
         try (FakeNamesrv apache = OlderPeer.APACHE_5.relaying(peer)) {
             startBeside(apache.address());

@@ -26,12 +26,12 @@ class LongRepairsDaemonTest extends ProblemsFixture {
         return new CliInvocation(daemon.home()).with("adminPort", port).run(line.split(" "));
     }
 
-    /** Returns the topic and the broker of each command. */
+    /** Returns the topic and the broker of each command that opens queues for writing. */
     private List<String> repairedBy(String check) {
         return run("doctor --commands " + check)
                 .out()
                 .lines()
-                .filter(line -> !line.startsWith("#"))
+                .filter(line -> line.contains(" -p 6 "))
                 .map(line -> line.replaceFirst("^mqadmin updateTopic -n \\S+ -t (\\S+) .* -[bc] (\\S+)$", "$1 $2"))
                 .toList();
     }
@@ -59,6 +59,7 @@ class LongRepairsDaemonTest extends ProblemsFixture {
         expected.addAll(on(broker(4).addr(), topics));
         assertThat(repairedBy("broker_without_topics")).isEqualTo(expected);
         assertThat(readAll("/api/v1/checks/broker_without_topics/commands?object=b4&limit=700"))
+                .filteredOn(command -> command.toString().contains(" -p 6 "))
                 .hasSize(1200)
                 .allMatch(command -> command.toString().endsWith(broker(4).addr()));
         assertThat(readAll("/api/v1/checks/broker_without_topics/affected?object=b4&limit=700"))
@@ -81,7 +82,9 @@ class LongRepairsDaemonTest extends ProblemsFixture {
         String[] topics = names(2100);
         daemon.register(broker(1, topics), broker(2, "orders"));
 
-        assertThat(repairedBy("topic_on_one_broker")).hasSize(2101).containsAll(on("c1", topics));
+        assertThat(repairedBy("topic_on_one_broker"))
+                .hasSize(2101)
+                .containsAll(on(broker(2).addr(), topics));
         List<Object> findings = readAll("/api/v1/checks/topic_on_one_broker?limit=1000");
         assertThat(findings)
                 .map(finding -> ((JSONObject) finding).get("object"))
@@ -94,8 +97,8 @@ class LongRepairsDaemonTest extends ProblemsFixture {
 
     @Test
     void only_a_partial_repair_names_the_command_for_the_complete_one() throws Exception {
-        daemon.register(broker(1, names(100)), broker(2, names(100)), broker(3));
-        assertThat(run("doctor").out()).contains(" -t t10099 ").doesNotContain("incomplete");
+        daemon.register(broker(1, names(49)), broker(2, names(49)), broker(3));
+        assertThat(run("doctor").out()).contains(" -t t10048 ").doesNotContain("incomplete");
 
         daemon.register(broker(1, names(101)).counter(2), broker(2, names(101)).counter(2));
         assertThat(run("doctor").out())

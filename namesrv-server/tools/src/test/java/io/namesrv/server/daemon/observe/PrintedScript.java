@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 
 /** The output of {@code doctor --commands}. */
 record PrintedScript(String text, String errors) {
-    /** Replaces both programs by functions that print their arguments. */
+    /** Replaces the programs by functions that print their arguments. */
     private static final String PROGRAMS = """
             NAMESRV_ADDR=all
             mqadmin() { printf '%s\\t' "$@"; echo; }
             mqnamesrv() { mqadmin "$@"; }
+            sleep() { mqadmin sleep "$@"; }
             """;
 
     static PrintedScript of(CliInvocation cli, String arguments) {

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Causes random incidents, runs the script of each check in a shell, and applies its commands to simulated brokers until
  * no script has commands. Each topic must then have its earlier queues and permission, or a finding or comment must name it.
- * The test knows only the commands, so it covers each check that prints them.
+ * While the sends of a topic work, no queue may become writable before consumers have had time to find it. Some scripts
+ * are interrupted. The test knows only the commands, so it covers each check that prints them.
  */
 @HasLongRun
 @NeedsPosix
@@ -44,6 +45,10 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
     private static final int ROUNDS_MAX = 6;
     private static final List<String> TOPICS =
             List.of("orders", "payments", "audit", "a|b", "ns%mail", "stock", "clicks", "refunds");
+
+    /** A newly printed script completes the repairs of these checks. The others need the same script again. */
+    private static final Set<CheckName> RESUMABLE =
+            Set.of(CheckName.TOPIC_ON_ONE_BROKER, CheckName.BROKER_WITHOUT_TOPICS, CheckName.UNEVEN_QUEUES);
 
     private final List<String> history = new ArrayList<>();
     private final List<Group> groups = new ArrayList<>();
@@ -59,6 +64,10 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         final TestBroker identity;
         final Map<String, Topic> store = new TreeMap<>();
         final Map<String, Topic> earlier = new TreeMap<>();
+
+        /** The number of read queues of each topic at the latest wait of the running script. */
+        final Map<String, Integer> foundByConsumers = new TreeMap<>();
+
         boolean running = true;
         int permission = 6;
         long counter = 1;
@@ -111,7 +120,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
             named.clear();
             changed = false;
             for (CheckName check : checks) {
-                changed |= repair(check, named);
+                changed |= repair(check, named, random, round == 0 && random.nextBoolean());
             }
         }
 
@@ -127,6 +136,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                                     topic, group.identity.name(), group.store.get(topic.name()), history)
                             .isTrue());
             assertThat(group.store).as("after %s", history).doesNotContainKey("paymnets");
+            assertThat(group.store.values()).as("after %s", history).noneMatch(topic -> topic.write() == 0);
         }
     }
 
@@ -218,7 +228,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
     }
 
     /** Runs the script of a check, and adds what its findings and comments name. Returns whether it had commands. */
-    private boolean repair(CheckName check, Set<String> named) throws Exception {
+    private boolean repair(CheckName check, Set<String> named, Random random, boolean interrupt) throws Exception {
         List<JSONObject> findings = http.json("/api/v1/checks/" + check.label()).getList("items", JSONObject.class);
         if (findings.isEmpty()) {
             return false;
@@ -242,14 +252,65 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         if (script.commands().isEmpty()) {
             return false;
         }
-        for (List<String> command : script.run(daemon.home())) {
+        List<List<String>> lines = script.run(daemon.home());
+        assertThat(lines).filteredOn(line -> line.contains("sleep")).hasSizeLessThan(2);
+        Set<String> working = topicsWithWorkingSends();
+        if (interrupt) {
+            int done = random.nextInt(lines.size());
+            history.add("interrupted after " + done + " commands");
+            run(lines.subList(0, done), script, working);
+            if (RESUMABLE.contains(check) && random.nextBoolean()) {
+                return true;
+            }
+            history.add("the same script again");
+        }
+        run(lines, script, working);
+        return true;
+    }
+
+    private void run(List<List<String>> lines, PrintedScript script, Set<String> working) throws IOException {
+        groups.forEach(group -> group.foundByConsumers.clear());
+        for (List<String> command : lines) {
+            if (command.contains("updateTopic") && working.contains(option(command, "-t"))) {
+                assertConsumersSkipNothing(command);
+            }
             apply(command);
-            if (script.comments().contains("check -p") && command.contains("-p") && number(command, "-p") == 4) {
+            if (script.comments().contains("check -p")
+                    && command.contains("-p")
+                    && number(command, "-p") == 4
+                    && number(command, "-w") > 0) {
                 doubted.add(option(command, "-t"));
             }
         }
         passTime();
-        return true;
+    }
+
+    /** Returns the topics whose route leads producers to at least one group, and only to groups that have the topic. */
+    private Set<String> topicsWithWorkingSends() {
+        Set<String> working = new HashSet<>();
+        for (String topic : queried) {
+            List<Group> writers = groups.stream()
+                    .filter(group -> routed(topic, group)
+                            .filter(queues -> queues.perm() == 6 && queues.writeQueueNums() > 0)
+                            .isPresent())
+                    .toList();
+            if (!writers.isEmpty() && writers.stream().allMatch(group -> group.store.containsKey(topic))) {
+                working.add(topic);
+            }
+        }
+        return working;
+    }
+
+    private void assertConsumersSkipNothing(List<String> command) {
+        String topic = option(command, "-t");
+        int writable = number(command, "-p") == 6 ? number(command, "-w") : 0;
+        for (Group group : targetsOf(command)) {
+            Topic stored = group.store.get(topic);
+            int before = stored != null && stored.perm() == 6 ? stored.write() : 0;
+            assertThat(writable)
+                    .as("write queues of %s after %s", command, history)
+                    .isLessThanOrEqualTo(Math.max(before, group.foundByConsumers.getOrDefault(topic, 0)));
+        }
     }
 
     private void apply(List<String> command) throws IOException {
@@ -261,6 +322,12 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                     group.store.put(topic.name(), topic);
                     group.counter++;
                 });
+            }
+            case "sleep" -> {
+                assertThat(number(command, "sleep")).isEqualTo(120);
+                passTime();
+                groups.forEach(
+                        group -> group.store.forEach((name, topic) -> group.foundByConsumers.put(name, topic.read())));
             }
             case "updateBrokerConfig" -> {
                 assertThat(option(command, "-k")).isEqualTo("brokerPermission");
@@ -311,13 +378,17 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                 || ofLostGroups.anyMatch(topic -> groups.stream().anyMatch(other -> isWhole(topic, other)));
     }
 
-    /** Compares both the store and the route. A repair of uneven queues can have added queues. */
-    private boolean isWhole(Topic earlier, Group group) {
-        Topic stored = group.store.get(earlier.name());
-        Optional<QueueData> routed = daemon.controller().route(earlier.name()).stream()
+    private Optional<QueueData> routed(String topic, Group group) {
+        return daemon.controller().route(topic).stream()
                 .flatMap(route -> route.queueDatas().stream())
                 .filter(queues -> queues.brokerName().equals(group.identity.name()))
                 .findFirst();
+    }
+
+    /** Compares both the store and the route. A repair of uneven queues can have added queues. */
+    private boolean isWhole(Topic earlier, Group group) {
+        Topic stored = group.store.get(earlier.name());
+        Optional<QueueData> routed = routed(earlier.name(), group);
         return stored != null
                 && stored.perm() == earlier.perm()
                 && stored.read() >= earlier.read()

@@ -177,7 +177,7 @@ class ShortStatusDaemonTest extends ProblemsFixture {
         String[] topics = {"t1", "t2", "t3", "t4"};
         daemon.register(broker(1, topics), broker(2, topics), broker(3));
 
-        assertThat(atTerminal("status")).contains("and 1 more command");
+        assertThat(atTerminal("status")).contains("and 6 more commands");
         assertThat(cli().run("status").out()).contains("-t t4 ").doesNotContain("more command");
     }
 

@@ -39,11 +39,11 @@ public enum Advice implements Labeled {
                     + "their broker, and the queue of a message key changes."
                     + Advice.NEW_QUEUES_WARNING),
     START_OR_DISMISS_EVERYWHERE("Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name on"
-            + " each name server. The entry ends after a day."),
-    RESTORE_TOPICS(Advice.RESTORE_OR_CREATE + Advice.NEW_QUEUES_WARNING),
+            + " each name server." + Advice.WITHOUT_DISMISSAL),
+    RESTORE_TOPICS(Advice.RESTORE_OR_CREATE + Advice.TWO_STEPS),
     RESTORE_READ_ONLY_TOPICS(Advice.RESTORE_OR_CREATE
             + " This name server has seen some topics only as read-only, and does not know their declared permission, so check -p."
-            + Advice.NEW_QUEUES_WARNING),
+            + Advice.TWO_STEPS),
     RESTORE_TOPICS_BY_HAND(Advice.DISMISS
             + "No command is suggested, because the group is not in service, or the topics are static. "
             + "Restore them with mqadmin at a running master."
@@ -56,7 +56,10 @@ public enum Advice implements Labeled {
             "If this name server belongs to that cluster, add its address to adminAllowCidrs there, and give the account in its conf/tools.yml the permissions READ and ADMIN. Otherwise, remove the peer from comparePeers and bootstrapPeers."),
     SERVE_ZONE(
             "Make the topics writable on a group of that zone, or restart its clients without zone mode. If a group of the zone has failed, is drained or lacks topics, its own finding has the repair. Otherwise, check rocketmq.zone of the clients."),
-    CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."),
+    CREATE_TOPIC("If the name is right, create the topic. Check that the command selects the right cluster."
+            + Advice.NEW_QUEUES_WARNING),
+    REPLACE_MALFORMED_ORDER_CONF(
+            "An order configuration is malformed. The command replaces it with the valid value of the other name servers. If there is no command, run mqadmin updateOrderConf with the right value."),
     CORRECT_CLIENT("Correct the name in the client. Do not create a topic with this name."),
     CORRECT_NAME("Remove the blank from brokerClusterName or brokerName, and restart the broker."),
     CORRECT_CLUSTER(
@@ -88,9 +91,17 @@ public enum Advice implements Labeled {
             "Remove the connections or topics that are not needed, or raise JAVA_HEAP_SIZE or the memory of the pod, and restart."),
     RAISE_DIRECT_MEMORY("Raise -XX:MaxDirectMemorySize in JAVA_OPT_EXT, and restart.");
 
-    /** Ends each advice that adds queues to a topic in use. The suggested commands add them in one step. */
+    /** Ends each advice that adds queues in one step, because the sends of the topic already fail. */
     static final String NEW_QUEUES_WARNING =
             " Consumers can skip the first messages of new queues, so first read docs/operate.md#add-queues-to-a-topic.";
+
+    /** Ends each advice whose commands add queues in two steps while the sends of the topic work. */
+    static final String TWO_STEPS =
+            " Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep."
+                    + " Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.";
+
+    static final String WITHOUT_DISMISSAL =
+            " Without that, this finding ends after a day, but the topics of a removed group stay remembered for 14 days.";
 
     private static final String DISMISS =
             "If the master has lost its store, first read docs/operate.md#replace-the-store-of-a-master. "

@@ -44,7 +44,8 @@ public record CheckDescription(Severity severity, String meaning, String advice)
             case BROKER_LOST ->
                 Severity.WARNING.describe(
                         "Clients cannot use the broker. Its messages can be read only from another member of its group.",
-                        "Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name. The entry ends after a day.");
+                        "Start the broker. If it was removed on purpose, run mqnamesrv dismiss with its name."
+                                + Advice.WITHOUT_DISMISSAL);
             case BROKER_BORROWED ->
                 Severity.WARNING.describe(
                         "Clients get the routes of the broker only as long as a peer confirms it.",
@@ -117,22 +118,28 @@ public record CheckDescription(Severity severity, String meaning, String advice)
             case WRITE_QUEUES_EXCEED_READ ->
                 Severity.RISK.describe(
                         "Consumers never receive the messages in the additional write queues.",
-                        "Raise the number of read queues." + Advice.NEW_QUEUES_WARNING);
+                        "Restart all consumers with CONSUME_FROM_FIRST_OFFSET as in docs/operate.md#add-queues-to-a-topic, or they skip these messages. "
+                                + "Then remove the comment sign from the commands, which raise the number of read queues.");
+            case MESSAGE_TYPES_DIFFER ->
+                Severity.RISK.describe(
+                        "A proxy takes the type of a topic from one of its brokers, and rejects messages of another type.",
+                        "Choose the right type, and set it on the other groups with mqadmin updateTopic -a +message.type=TYPE. "
+                                + "Also give their present -r, -w and -p, or mqadmin resets them.");
             case TOPIC_ON_ONE_BROKER ->
                 Severity.RISK.describe(
                         "The topic fails with its broker. Automatically created topics often end up like this.",
                         "Create the topic on more groups. More queues change the queue of a message key, so "
-                                + "silence topics that need a strict order." + Advice.NEW_QUEUES_WARNING);
+                                + "silence topics that need a strict order." + Advice.TWO_STEPS);
             case BROKER_WITHOUT_TOPICS ->
                 Severity.RISK.describe(
                         "The broker gets no messages of these topics. A new broker does not copy topics from the "
                                 + "other brokers.",
-                        "Create the topics on the broker." + Advice.NEW_QUEUES_WARNING);
+                        "Create the topics on the broker." + Advice.TWO_STEPS);
             case UNEVEN_QUEUES ->
                 Severity.RISK.describe(
                         "Brokers with more queues get more messages.",
                         "Add queues to the smaller brokers; messages in removed queues cannot be read. More "
-                                + "queues change the queue of a message key." + Advice.NEW_QUEUES_WARNING);
+                                + "queues change the queue of a message key." + Advice.TWO_STEPS);
             case WRITE_PERM_WITHHELD ->
                 Severity.RISK.describe(
                         "Producers do not use the broker, except for order topics.", Advice.END_DRAIN.text());

@@ -103,12 +103,12 @@ public record CommandSuggester(
         return TopicSysFlag.hasUnitSub(queues.topicSysFlag()) ? command.with("-s", true) : command;
     }
 
-    /** Returns the command that sets the order configuration of a topic, or deletes it if it is empty. */
+    /** Returns the command that sets the order configuration of a topic. */
     public Command updateOrderConf(String topic, String conf) {
-        Command command = command(Suggestion.UPDATE_ORDER_CONF).with("-t", topic);
-        return conf.isEmpty()
-                ? command.with("-m", "delete")
-                : command.with("-m", "put").with("-v", conf);
+        return command(Suggestion.UPDATE_ORDER_CONF)
+                .with("-t", topic)
+                .with("-m", "put")
+                .with("-v", conf);
     }
 
     /** Returns the command for {@code DRAIN} or {@code UNDO_DRAIN}. */
@@ -152,12 +152,6 @@ public record CommandSuggester(
                     orIfMatches(UNSAFE_VALUE, text),
                     hasBlank || text.contains(" "),
                     skipped);
-        }
-
-        /** Returns one line that runs another command after this one has succeeded. */
-        public Command andThen(Command next) {
-            return new Command(
-                    line + " && " + next.line, unsafe.or(next::unsafe), hasBlank || next.hasBlank, next.skipped);
         }
 
         /** Adds a name to a command of {@code mqnamesrv}. */

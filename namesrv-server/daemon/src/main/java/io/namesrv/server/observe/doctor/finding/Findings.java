@@ -35,6 +35,7 @@ public final class Findings {
             CheckName.PEER_TOPICS_DIFFER,
             CheckName.PEER_KEYS_DIFFER,
             CheckName.WRITE_QUEUES_EXCEED_READ,
+            CheckName.MESSAGE_TYPES_DIFFER,
             CheckName.TOPIC_ON_ONE_BROKER,
             CheckName.BROKER_WITHOUT_TOPICS,
             CheckName.UNEVEN_QUEUES);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param name the label of an {@link Advice}, or {@link #USUAL}; selects the findings of a script
  * @param firstSteps what must be done before anything else; unlike the advice, a step can contain names
  * @param advice the action, with the warnings for its commands; empty until the usual advice of the check is added
- * @param commands the shell commands
+ * @param commands the shell commands, in the order of a {@link CommandList}
  * @param moreCommands whether {@code commands} and {@code omissions} are only the first part of the repair
  * @param omissions a sentence for each command that is missing, with the reason
  */
@@ -49,7 +49,7 @@ public record Repair(
     /** Joins the distinct steps, commands and omissions of several repairs. The first repair gives the name and advice. */
     public static Repair all(Collection<Repair> parts) {
         Set<Phrase> steps = new LinkedHashSet<>();
-        Set<String> commands = new LinkedHashSet<>();
+        CommandList commands = new CommandList();
         Set<Phrase> omissions = new LinkedHashSet<>();
         boolean more = false;
         for (Repair part : parts) {
@@ -59,12 +59,29 @@ public record Repair(
             more |= part.moreCommands;
         }
         Repair first = parts.isEmpty() ? NONE : parts.iterator().next();
-        return new Repair(
-                first.name, List.copyOf(steps), first.advice, List.copyOf(commands), more, List.copyOf(omissions));
+        return new Repair(first.name, List.copyOf(steps), first.advice, commands.lines(), more, List.copyOf(omissions));
     }
 
     public static Repair all(Stream<Repair> parts) {
         return all(parts.toList());
+    }
+
+    /** Returns a repair that runs the command of this one, waits, and runs that of another. It has both or none. */
+    public Repair completedBy(Repair second) {
+        if (!hasCommands() || !second.hasCommands()) {
+            return hasCommands() ? second : this;
+        }
+        return all(List.of(this, second))
+                .withCommands(List.of(commands.getFirst(), CommandList.WAIT, second.commands.getFirst()));
+    }
+
+    /** Returns a copy whose commands are comments, so that they do nothing if they are merely pasted. */
+    public Repair commentedOut() {
+        return withCommands(commands.stream().map(command -> "# " + command).toList());
+    }
+
+    private Repair withCommands(List<String> lines) {
+        return new Repair(name, firstSteps, advice, lines, moreCommands, omissions);
     }
 
     /** Returns a copy that starts with one more step. */
@@ -93,7 +110,7 @@ public record Repair(
                 name,
                 firstSteps,
                 advice,
-                commands.stream().limit(Findings.LIMIT).toList(),
+                CommandList.shorten(commands, Findings.LIMIT),
                 moreCommands || Math.max(commands.size(), omissions.size()) > Findings.LIMIT,
                 omissions.stream().limit(Findings.LIMIT).toList());
     }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * A page of the repairs of a check. A program prints the warnings and the omissions as comments, and then the commands.
  * The names in a comment are escaped and quoted, because zsh does not know comments in pasted text.
  *
- * @param items the commands
+ * @param items the commands, in the order of a {@link CommandList}
  * @param warnings the first steps and the advice of the findings of this page
  * @param omissions a sentence for each finding without a command, and for each other command that is missing
  * @param next the cursor of the next page
@@ -33,7 +33,7 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
     private static final int OBJECTS_NAMED = 3;
 
     /**
-     * A line of a script: the ID of its finding, and its index there. A finding that ends between two requests shifts no
+     * An omission or a change of a script: the ID of its finding, and its index there. A finding that ends between two requests shifts no
      * others.
      */
     public record Position(String id, int index) {
@@ -58,7 +58,7 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
      *
      * @param check has the complete findings from that position on
      * @param repair the name of the only repair to include; empty for all
-     * @param limit the maximum number of commands
+     * @param limit the maximum number of commands, unless the two steps of one change need more
      */
     public static Script of(CheckResult check, Optional<String> repair, Position start, int limit) {
         Builder page = new Builder(limit);
@@ -86,7 +86,7 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
         private record Section(String advice, NameSampler<String> objects) {}
 
         private final int limit;
-        private final List<String> commands = new ArrayList<>();
+        private final CommandList commands = new CommandList();
         private final Set<Phrase> steps = new LinkedHashSet<>();
         private final Set<Phrase> omissions = new LinkedHashSet<>();
         private final Map<String, Section> sections = new LinkedHashMap<>();
@@ -105,20 +105,21 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
             if (!repair.hasCommands()) {
                 missing.add(0, Phrase.of("No command for {}. {}", finding.object(), finding.phrase()));
             }
-            for (int index = start; index < missing.size() + repair.commands().size(); index++) {
-                if (commands.size() == limit || bytes > PAGE_BYTES) {
+            List<CommandList.Change> changes = CommandList.changesOf(repair.commands());
+            for (int index = start; index < missing.size() + changes.size(); index++) {
+                CommandList.Change change = index < missing.size() ? null : changes.get(index - missing.size());
+                if (bytes > PAGE_BYTES || (change != null && !commands.fits(change, limit))) {
                     return Optional.of(new Position(finding.id(), index));
                 }
                 if (index == start) {
                     addWarnings(finding);
                 }
-                if (index < missing.size()) {
+                if (change == null) {
                     omit(missing.get(index));
                 } else {
-                    String command = repair.commands().get(index - missing.size());
-                    commands.add(command);
+                    commands.add(change);
                     repairsWithCommands.add(repair.name());
-                    bytes += command.getBytes(StandardCharsets.UTF_8).length;
+                    bytes += (change.first() + change.second().orElse("")).getBytes(StandardCharsets.UTF_8).length;
                 }
             }
             return Optional.empty();
@@ -164,7 +165,7 @@ public record Script(List<String> items, List<Phrase> warnings, List<Phrase> omi
             });
             otherRepairs.forEach(name -> omit(Phrase.of("Other findings of this check need the repair {}.", name)));
             return new Script(
-                    commands,
+                    commands.lines(),
                     warnings.stream().map(Script::asComment).toList(),
                     List.copyOf(omissions),
                     next.map(Position::cursor));

@@ -1,0 +1,154 @@
+package io.namesrv.system.field;
+
+import static io.namesrv.system.field.OffsetClients.BROADCASTING;
+import static io.namesrv.system.field.OffsetClients.PRODUCER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alibaba.fastjson2.JSON;
+import io.namesrv.core.testing.FreePorts;
+import io.namesrv.system.field.OffsetClients.Message;
+import io.namesrv.system.peers.ApachePeers;
+import io.namesrv.system.peers.BrokerSetup;
+import io.namesrv.system.peers.Clusters;
+import io.namesrv.system.peers.NamesrvAddress;
+import io.namesrv.system.peers.NamesrvProcess;
+import io.namesrv.system.peers.Processes;
+import io.namesrv.system.peers.RawQuery;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the printed repairs of topics unchanged, with real brokers, clients and {@code mqadmin}. */
+@Tag("field")
+@Execution(ExecutionMode.CONCURRENT)
+@SuppressWarnings("NullAway.Init") // the test starts the cluster
+final class TopicRepairsFieldTest {
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final int GET_ALL_TOPIC_CONFIG = 21;
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
+    private static final int QUEUES = 4;
+    private static final String POP = "pop";
+    private static final List<String> CONSUMERS = List.of("clustering", BROADCASTING, POP);
+    private static final String REPAIRED = "repaired";
+
+    /** Gets its new queues in one step, to show that the consumers of this test can skip messages. */
+    private static final String CONTROL = "control";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path directory;
+
+    private final Processes processes = new Processes();
+    private final BrokerSetup a = Clusters.responsiveMaster("broker-a").with("autoCreateTopicEnable", "false");
+    private final BrokerSetup b = Clusters.responsiveMaster("broker-b").with("autoCreateTopicEnable", "false");
+    private ApachePeers peers;
+    private OperatorShell shell;
+
+    @AfterEach
+    void stopProcesses() {
+        processes.close();
+    }
+
+    @Test
+    void script_for_a_topic_on_one_broker_makes_no_consumer_skip_a_message() throws Exception {
+        start(Clusters.NEWEST, a, b);
+        List<String> topics = List.of(REPAIRED, CONTROL);
+        for (String topic : topics) {
+            Clusters.updateTopic(a, topic, QUEUES, 6);
+            run("mqadmin setConsumeMode -c " + Clusters.CLUSTER + " -t " + topic + " -g " + POP + " -m POP");
+        }
+        OffsetClients clients = new OffsetClients(peers, processes, topics);
+        clients.start(PRODUCER);
+        for (String group : CONSUMERS) {
+            clients.start(group);
+        }
+        for (String group : CONSUMERS) {
+            clients.awaitQueues(group, topics.size() * QUEUES);
+        }
+        clients.startCounting();
+
+        run("mqadmin updateTopic -t " + CONTROL + " -r 4 -w 4 -p 6 -c " + Clusters.CLUSTER);
+        run(awaitScript("topic_on_one_broker", REPAIRED));
+
+        clients.awaitQueues(PRODUCER, 2 * topics.size() * QUEUES);
+        List<Message> repaired = clients.sent(REPAIRED);
+        List<Message> control = clients.sent(CONTROL);
+        for (String group : CONSUMERS) {
+            List<Message> skipped = clients.awaitSkipped(group, repaired);
+            System.out.println("consumer=" + group + " skippedWithTwoSteps=" + skipped.size() + "/" + repaired.size()
+                    + " skippedWithOneStep="
+                    + clients.awaitSkipped(group, control).size() + "/" + control.size());
+            assertThat(skipped).as(group).isEmpty();
+        }
+        assertThat(clients.awaitSkipped(BROADCASTING, control)).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.9.7", Clusters.NEWEST})
+    void repair_of_an_order_topic_restores_its_flag_and_keeps_its_configuration(String version) throws Exception {
+        start(version, a);
+        // With -o, mqadmin would swap these two entries.
+        String conf = "broker-a:8;broker-b:8";
+        run("mqadmin updateTopic -b " + a.address() + " -t ledger -o true");
+        run("mqadmin updateOrderConf -t ledger -m put -v '" + conf + "'");
+
+        for (String environment : List.of("unset NAMESRV_ADDR", "test -n \"$NAMESRV_ADDR\"")) {
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> run("mqnamesrv doctor || true"), report -> !report.contains("topic_unavailable"));
+            assertThat(sendToBroker(DELETE_TOPIC_IN_BROKER, Map.of("topic", "ledger"))
+                            .code())
+                    .isZero();
+
+            assertThat(run(environment + "\n" + awaitScript("topic_unavailable", "ledger")))
+                    .contains("success")
+                    .doesNotContain("Exception");
+
+            assertThat(run("mqadmin updateOrderConf -t ledger -m get")).contains("[" + conf + "]");
+            await().atMost(LIMIT)
+                    .until(() -> JSON.parseObject(
+                                    sendToBroker(GET_ALL_TOPIC_CONFIG, Map.of()).body())
+                            .getJSONObject("topicConfigTable")
+                            .getJSONObject("ledger")
+                            .getBooleanValue("order"));
+        }
+    }
+
+    private void start(String version, BrokerSetup... masters) throws Exception {
+        int adminPort = FreePorts.forServer();
+        NamesrvProcess namesrv = processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", "" + adminPort)));
+        peers = ApachePeers.of(version, directory, namesrv.address());
+        shell = new OperatorShell(directory, peers, adminPort);
+        for (BrokerSetup master : masters) {
+            processes.add(peers.startBroker(master));
+        }
+        Clusters.awaitRegistered(namesrv, masters);
+    }
+
+    private String awaitScript(String check, String topic) {
+        return await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(
+                        () -> run("mqnamesrv doctor --commands " + check + " 2>/dev/null"),
+                        script -> script.contains(" -t " + topic + " "));
+    }
+
+    private String run(String script) throws InterruptedException {
+        return shell.run(script, Map.of());
+    }
+
+    private RawQuery.Response sendToBroker(int code, Map<String, String> fields) throws IOException {
+        return RawQuery.of(code, fields).send(new NamesrvAddress(a.port(), false));
+    }
+}
