@@ -1,7 +1,6 @@
 package io.namesrv.server.config;
 
 import io.namesrv.server.config.ConfigSource.Kind;
-import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.file.FileOperations;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Loads all settings at startup.
@@ -136,10 +134,6 @@ public final class ConfigLoader {
         ConfigChecks.check(config, problems);
         Restrictions.checkReplaced(content.entries(), source, defaults, variables, config, problems);
         ignoredFiles.forEach((path, entries) -> Restrictions.checkIgnored(path, entries, config, problems));
-        Stream.concat(file.stream(), Stream.of(savedFile, config.get(ConfigKeys.KV_CONFIG_PATH)))
-                .map(Path::toAbsolutePath)
-                .distinct()
-                .forEach(path -> new AtomicFile(path).draftWarning().ifPresent(problems::warning));
         return new LoadedConfig(config, file, problems.warnings());
     }
 

@@ -6,7 +6,6 @@ import io.namesrv.remoting.tls.TlsMode;
 import io.namesrv.remoting.tls.TlsOptions;
 import io.namesrv.remoting.tls.TlsOptions.ClientAuth;
 import io.namesrv.remoting.tls.TlsOptions.Identity;
-import io.namesrv.server.file.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +116,6 @@ public final class TlsOptionsLoader {
         } catch (ConfigException e) {
             throw new ConfigException(TlsKeys.CONFIG_FILE.name() + ": " + e.getMessage(), e);
         }
-        new AtomicFile(file).draftWarning().ifPresent(problems::warning);
         EntryChecker checker = new EntryChecker(ConfigSource.file(file), problems);
         Restrictions.checkLayout(entries, TlsKeys::find, ConfigSource.file(file), problems);
         for (PropertiesEditor.Entry entry : entries) {

@@ -39,9 +39,6 @@ public final class AtomicFile {
     public static final String TEMPORARY = ".namesrv-tmp";
     private static final String PREVIOUS_TEMPORARY = PREVIOUS + TEMPORARY;
 
-    /** The suffix that earlier releases used for the content of an unfinished in-place write. */
-    private static final String DRAFT = ".new";
-
     /** Parses the content of a file. */
     @FunctionalInterface
     public interface Parser<T> {
@@ -205,22 +202,6 @@ public final class AtomicFile {
         Path file = target();
         Path current = InPlaceWriter.current(file);
         return current.equals(file) ? path : current;
-    }
-
-    /**
-     * Returns a warning if {@code name.new} exists. This class ignores the file, because it cannot distinguish an
-     * operator's draft from an unfinished write of an earlier release.
-     */
-    public Optional<String> draftWarning() {
-        try {
-            Path draft = sibling(target(), DRAFT);
-            return Files.exists(draft)
-                    ? Optional.of(draft + " is ignored; if an interrupted write of an earlier release left it, copy"
-                            + " it to " + path + " while the server is stopped, and then delete it")
-                    : Optional.empty();
-        } catch (IOException _) {
-            return Optional.empty(); // reported when the file is read
-        }
     }
 
     /**

@@ -27,21 +27,6 @@ class ConfigLoaderTest {
     Path home;
 
     @Test
-    void drafts_beside_the_settings_and_the_key_values_are_reported_and_ignored() throws Exception {
-        Path file = Files.writeString(home.resolve("ns.properties"), "listenPort=9876");
-        Files.writeString(home.resolve("ns.properties.new"), "listenPort=9999");
-        Path keyValues = Files.createDirectory(home.resolve("namesrv")).resolve("kvConfig.json");
-        Files.writeString(Path.of(keyValues + ".new"), "{}");
-
-        LoadedConfig loaded = loader(home).load(file);
-
-        assertThat(loaded.config().get(ConfigKeys.LISTEN_PORT)).isEqualTo(9876);
-        String warning = "%1$s.new is ignored; if an interrupted write of an earlier release left it, copy it to %1$s"
-                + " while the server is stopped, and then delete it";
-        assertThat(loaded.warnings()).containsExactly(warning.formatted(file), warning.formatted(keyValues));
-    }
-
-    @Test
     void all_defaults_apply_without_a_file() throws Exception {
         LoadedConfig loaded = loader(home).load();
 
