@@ -1,6 +1,7 @@
 package io.namesrv.server.request.registration;
 
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.BrokerRemovalResult;
 import io.namesrv.core.data.ConnectionId;
 import io.namesrv.core.data.Lease;
 import io.namesrv.core.route.RouteInfoManager;
@@ -9,8 +10,11 @@ import io.namesrv.remoting.Connection;
 import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -27,6 +31,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerConnectionListener implements ConnectionListener {
     private static final Logger log = LoggerFactory.getLogger(BrokerConnectionListener.class);
+
+    /** Limits the delay of events and notifications while connections keep closing. */
+    private static final int UNPUBLISHED_MAX = 8;
+
+    private record Removal(BrokerRemovalResult result, Map<ConnectionId, String> connections) {}
 
     private final RouteInfoManager routes;
     private final RouteChangePublisher publisher;
@@ -93,22 +102,48 @@ public final class BrokerConnectionListener implements ConnectionListener {
             case IDLE, LIMIT, SLOW_READER, ERROR, EVICTED, SHUTDOWN -> Lease.Close.BY_SERVER;
         };
         if (close != Lease.Close.BY_BROKER) {
-            apply(Map.of(new ConnectionId(connection.id()), connection.remote()), close);
+            apply(Map.of(new ConnectionId(connection.id()), connection.remote()), close)
+                    .ifPresent(this::publish);
         } else if (enqueue(connection)) {
-            // The connections that close during a removal share the next transaction, which changes each topic once.
-            for (Map<ConnectionId, String> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
-                apply(batch, close);
-            }
+            removePending();
         }
     }
 
-    private void apply(Map<ConnectionId, String> connections, Lease.Close close) {
-        try {
-            publisher.connectionsClosed(routes.connectionClosed(connections.keySet(), close), connections);
-        } catch (RuntimeException | Error e) {
-            // Keep going, because only this thread processes the pending connections.
-            log.error("removal of brokers failed connections={}", connections.size(), e);
+    /**
+     * The connections that close during a removal share the next transaction, which changes each topic once. The listeners
+     * come last, when another thread can already process the next connections, because they take long after a large outage.
+     */
+    private void removePending() {
+        Deque<Removal> unpublished = new ArrayDeque<>();
+        for (Map<ConnectionId, String> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
+            apply(batch, Lease.Close.BY_BROKER).ifPresent(unpublished::add);
+            if (unpublished.size() > UNPUBLISHED_MAX) {
+                publish(unpublished.remove());
+            }
         }
+        unpublished.forEach(this::publish);
+    }
+
+    private Optional<Removal> apply(Map<ConnectionId, String> connections, Lease.Close close) {
+        try {
+            return Optional.of(new Removal(routes.connectionClosed(connections.keySet(), close), connections));
+        } catch (RuntimeException | Error e) {
+            logFailure(connections, e);
+            return Optional.empty();
+        }
+    }
+
+    private void publish(Removal removal) {
+        try {
+            publisher.connectionsClosed(removal.result(), removal.connections());
+        } catch (RuntimeException | Error e) {
+            logFailure(removal.connections(), e);
+        }
+    }
+
+    /** The caller continues, because only its thread processes the pending connections. */
+    private static void logFailure(Map<ConnectionId, String> connections, Throwable e) {
+        log.error("removal of brokers failed connections={}", connections.size(), e);
     }
 
     /** Adds a connection to the next transaction. Returns whether the caller must process the pending connections. */

@@ -24,10 +24,11 @@ import io.namesrv.server.route.change.RouteEventRecorder;
 import io.namesrv.server.route.incident.PlannedWork;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,11 +40,12 @@ class BrokerConnectionListenerTest {
     private static final int TOPICS = 30;
 
     private final AtomicLong now = new AtomicLong();
-    private final AtomicBoolean clockFails = new AtomicBoolean();
+
+    /** Runs when a removal reads the clock, just before its transaction. */
+    private final AtomicReference<Runnable> onNextRemoval = new AtomicReference<>(() -> {});
+
     private final RouteInfoManager routes = TestRoutes.create(() -> {
-        if (clockFails.getAndSet(false)) {
-            throw new IllegalStateException("simulated failure");
-        }
+        onNextRemoval.getAndSet(() -> {}).run();
         return now.get();
     });
     private final EventLog events = new EventLog(1000, Clock.systemUTC());
@@ -80,13 +82,9 @@ class BrokerConnectionListenerTest {
         listener.closed(connection, reason);
     }
 
-    /** Closes connection 1, and runs an action while the removal of its broker is being published. */
+    /** Closes connection 1, and runs an action while its broker is being removed. */
     private void duringFirstRemoval(Runnable action) {
-        publisher.addListener((change, origin) -> {
-            if (origin.peer().equals("peer-1")) {
-                action.run();
-            }
-        });
+        onNextRemoval.set(action);
         close(1);
     }
 
@@ -104,6 +102,21 @@ class BrokerConnectionListenerTest {
         close(2);
 
         assertThat(routes.clusterInfo().brokerAddrTable()).containsOnlyKeys("b1", "b3", "b4");
+    }
+
+    @Test
+    void next_broker_is_removed_while_the_listeners_of_a_removal_run() {
+        List<String> remaining = new ArrayList<>();
+        publisher.addListener((_, origin) -> {
+            if (origin.peer().equals("peer-1")) {
+                close(2);
+                remaining.addAll(routes.clusterInfo().brokerAddrTable().keySet());
+            }
+        });
+
+        close(1);
+
+        assertThat(remaining).containsExactly("b3", "b4");
     }
 
     @Test
@@ -138,7 +151,9 @@ class BrokerConnectionListenerTest {
 
     @Test
     void failed_removal_does_not_block_later_removals() {
-        clockFails.set(true);
+        onNextRemoval.set(() -> {
+            throw new IllegalStateException("simulated failure");
+        });
         close(1);
 
         close(2);
