@@ -8,7 +8,7 @@ import java.util.Comparator;
  *
  * @param stateVersion the epoch of the broker's controller; 0 without a controller and for 4.x brokers
  * @param timestamp the system time of the broker, in milliseconds since 1970
- * @param counter the number of changes since the broker started
+ * @param counter the number of changes since the broker's store was created
  */
 public record DataVersion(long stateVersion, long timestamp, long counter) {
     /**
@@ -21,6 +21,14 @@ public record DataVersion(long stateVersion, long timestamp, long counter) {
                         .thenComparingLong(DataVersion::counter)
                         .compare(this, other)
                 > 0;
+    }
+
+    /**
+     * Returns whether the counter is below one that the same master had earlier. A broker keeps its counter across a restart,
+     * so it then has another store.
+     */
+    public boolean hasFallenBelow(long earlierCounter) {
+        return counter < earlierCounter;
     }
 
     /** The version of a registration without a body. */

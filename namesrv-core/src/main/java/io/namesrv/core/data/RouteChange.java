@@ -33,6 +33,8 @@ public record RouteChange(
         PERM_ADDED,
         TOPIC_REGISTERED,
         TOPIC_DELETED,
+        /** An operator has accepted that a master lacks topics. */
+        TOPICS_DISMISSED,
         /** The list of sticky drains was changed in the key/value configuration. */
         KV_CHANGED,
         /** The configuration of order topics was changed. */

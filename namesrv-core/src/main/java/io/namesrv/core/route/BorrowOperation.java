@@ -122,9 +122,9 @@ final class BorrowOperation {
     /**
      * Returns the cluster of an offered broker. Members with a smaller ID decide it, as in a registration.
      *
-     * <p>Apache's server and older peers can report a master in the cluster of its slave. A broker usually has a
+     * <p>Apache's server can report a master in the cluster of its slave. A broker usually has a
      * topic that is named after its own cluster, so a known broker stays where it is if its topics confirm this, or
-     * have not been read yet.
+     * have not been read yet. An unknown master can be in its slave's cluster until it registers here.
      */
     private String clusterOf(BrokerOffer offer, RouteSnapshot rows) {
         Broker broker = offer.broker();
@@ -199,8 +199,11 @@ final class BorrowOperation {
             tables.deletionSearches.remove(brokerName);
         }
         tables.restoredQueueDeadlines.put(brokerName, now + RouteInfoManager.DEFAULT_BROKER_EXPIRED_MILLIS);
+        List<Topic> topics = rows.topics().stream()
+                .filter(topic -> peer != null || RouteRestore.isRestorable(topic))
+                .toList();
         Set<String> offered = new HashSet<>();
-        rows.topics().forEach(topic -> offered.add(topic.topic()));
+        topics.forEach(topic -> offered.add(topic.topic()));
         for (TopicEntry entry : tables.topicQueueTable.entriesOf(brokerName)) {
             if (!offered.contains(entry.topic())) {
                 transaction.removeTopic(entry.topic(), brokerName);
@@ -209,7 +212,7 @@ final class BorrowOperation {
         // The limits of the tables are less strict for a topic that had a route before than for a new topic. At
         // startup, the less strict limits apply to all loaded topics.
         IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
-        for (Topic topic : rows.topics()) {
+        for (Topic topic : topics) {
             for (TopicQueueEntry queue : topic.queues()) {
                 if (queue.brokerName().equals(brokerName) && !topic.topic().isEmpty()) {
                     writeQueue(topic.topic(), queue, replaceOverrides, hadRoute);

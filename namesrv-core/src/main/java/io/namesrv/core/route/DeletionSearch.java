@@ -11,6 +11,9 @@ import java.util.Optional;
  * leaves a gap in the data versions. After such a gap, the master must register each topic again within one round.
  *
  * <p>The topics get no mark meanwhile, because almost all of them still exist. Guarded by the lock of the tables.
+ *
+ * <p>Each deletion restarts the search, and so does each new topic with {@code enableSingleTopicRegister}. If the master
+ * crashes before the search is complete, a topic that was deleted only at that broker later looks lost.
  */
 final class DeletionSearch {
     private final String group;

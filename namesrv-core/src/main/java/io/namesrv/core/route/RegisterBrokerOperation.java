@@ -39,7 +39,10 @@ final class RegisterBrokerOperation {
     private final RouteTransaction transaction;
     private final Registration registration;
 
-    /** The broker in the cluster of its group, which can differ from {@link #statedCluster}. */
+    /**
+     * The broker in the cluster of its group, which can differ from {@link #statedCluster}. A slave that states another
+     * cluster thus keeps replicating. With NameServer 5.3.3, it replicates nothing.
+     */
     private final Broker broker;
 
     private final String statedCluster;
@@ -348,7 +351,7 @@ final class RegisterBrokerOperation {
         if (broker.isMaster()) {
             tables.shownTables.put(broker.brokerName(), shown.after(scope.kind(), overlap));
             markUnregisteredTopics(new Arrival(topics, overlap, scope, sender));
-            tables.returnRounds.masterRegistered(broker.brokerName(), scope, overlap.builtInTopics(), sender, now);
+            tables.returnRounds.masterRegistered(broker.brokerName(), scope, overlap, sender, now);
             boolean mayProveWhole = scope.mayBePart() && overlap.builtInTopics() != 0;
             awaitsRepetition = mayProveWhole || tables.tableRounds.containsKey(broker.brokerName());
         }
@@ -361,10 +364,10 @@ final class RegisterBrokerOperation {
         if (holder == null) {
             return Sender.RETURNED;
         }
-        long newVersions = registration.table().dataVersion().counter()
-                - holder.dataVersion().counter();
+        DataVersion version = registration.table().dataVersion();
+        long previousCounter = holder.dataVersion().counter();
         if (!holder.hasRegisteredHere()) {
-            return newVersions < 0 ? Sender.NEW_STORE : Sender.RETURNED;
+            return version.hasFallenBelow(previousCounter) ? Sender.NEW_STORE : Sender.RETURNED;
         } else if (!hasSameAddr(holder)
                 || !holder.connection().equals(origin.connection())
                 || holder.lease().state() != Lease.State.REGISTERED) {
@@ -372,7 +375,7 @@ final class RegisterBrokerOperation {
         } else if (sameVersion) {
             return Sender.UNCHANGED;
         }
-        return newVersions > 1 ? Sender.VERSION_SKIPPED : Sender.CHANGED;
+        return version.counter() - previousCounter > 1 ? Sender.VERSION_SKIPPED : Sender.CHANGED;
     }
 
     private void markUnregisteredTopics(Arrival arrival) {

@@ -17,14 +17,17 @@ final class ReturnRounds {
 
     private final Map<String, TableRound> rounds = new ConcurrentHashMap<>();
 
-    /** The groups with a round in which no registration can have been the whole table. */
-    private final Set<String> inParts = ConcurrentHashMap.newKeySet();
+    /** The groups with a round that has begun with a table smaller than any part, as that of a new store is. */
+    private final Set<String> smallTables = ConcurrentHashMap.newKeySet();
 
-    void masterRegistered(String group, RegistrationScope scope, int builtInTopics, Sender sender, long now) {
-        if (scope.mayBeWhole()) {
-            inParts.remove(group);
-        } else if (sender.hasReturned()) {
-            inParts.add(group);
+    void masterRegistered(String group, RegistrationScope scope, TableOverlap table, Sender sender, long now) {
+        int builtInTopics = table.builtInTopics();
+        boolean isSmall =
+                scope.mayBeWhole() && builtInTopics != 0 && table.size() < RegistrationScope.USUAL_PART_TOPICS_MIN;
+        if (sender.hasReturned() && isSmall) {
+            smallTables.add(group);
+        } else if (sender.hasReturned() || scope.kind() == RegistrationScope.Kind.PART) {
+            smallTables.remove(group);
         }
         Optional<TableRound> next = sender.hasReturned()
                 ? Optional.of(TableRound.start(Protection.NONE, scope, builtInTopics, now))
@@ -37,16 +40,16 @@ final class ReturnRounds {
 
     void end(String group) {
         rounds.remove(group);
-        inParts.remove(group);
+        smallTables.remove(group);
     }
 
     void endOverdue(PauseAwareClock.Reading now) {
         rounds.values().removeIf(round -> round.isOverdue(now));
-        inParts.retainAll(rounds.keySet());
+        smallTables.retainAll(rounds.keySet());
     }
 
-    boolean hasOnlyParts(String group) {
-        return inParts.contains(group);
+    boolean hasSmallTable(String group) {
+        return smallTables.contains(group);
     }
 
     boolean isOpen(String group) {

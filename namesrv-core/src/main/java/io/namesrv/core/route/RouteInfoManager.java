@@ -34,6 +34,7 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.data.RouteTableStats;
 import io.namesrv.core.data.ScanResult;
 import io.namesrv.core.data.SystemTopics;
+import io.namesrv.core.data.TopicDismissal;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicRouteData;
 import io.namesrv.core.data.TopicState;
@@ -392,6 +393,15 @@ public final class RouteInfoManager {
     /** Removes a topic from the brokers of one cluster. */
     public RouteChange deleteTopic(String topic, String cluster, ConnectionId connection) {
         return write(() -> TopicOperations.delete(tables, topic, tables.groupsOf(cluster)::contains, connection));
+    }
+
+    /**
+     * Removes from a group the topics that its master is confirmed to lack. If no master is registered at this server, the
+     * topics stay, and their lack is only suspected until the next master confirms it.
+     */
+    public TopicDismissal dismissLackingTopics(String brokerName) {
+        long now = clock.millis();
+        return write(() -> new UnregisteredTopics(tables, new RouteTransaction(tables), brokerName, now).dismiss());
     }
 
     /**

@@ -25,6 +25,10 @@ import java.util.TreeMap;
  *
  * <p>Entries that violate the invariants or limits of the tables are skipped, since the snapshot may be damaged or
  * written by another program.
+ *
+ * <p>A restored topic that no member registers again leaves the routes, as after a restart of Apache's server. This includes
+ * a topic that the master already lacked, whose finding can then change from {@code topic_unavailable} to
+ * {@code master_lacks_topics}, and a topic that the slaves of a group without a master lack.
  */
 final class RouteRestore {
     private final RouteTables tables;
@@ -53,7 +57,7 @@ final class RouteRestore {
         restore.groups.forEach(
                 (name, addrs) -> restore.transaction.regroup(restore.clusters.getOrDefault(name, ""), name, addrs));
         restore.groups.keySet().forEach(name -> tables.restoredQueueDeadlines.put(name, now + timeoutMillis));
-        snapshot.topics().forEach(restore::restoreTopic);
+        snapshot.topics().stream().filter(RouteRestore::isRestorable).forEach(restore::restoreTopic);
         snapshot.mappings().forEach(restore::restoreMapping);
         restore.transaction.commit(Cause.RESTORED, Optional.empty());
         return new RestoreResult(tables.brokerLiveTable.size(), tables.topicQueueTable.size(), restore.skipped);
@@ -96,6 +100,14 @@ final class RouteRestore {
                 tables.registrations.incrementAndGet(),
                 0,
                 Lease.restored(broker.timeoutMillis(), remainingMillis, now));
+    }
+
+    /**
+     * Returns whether a start may give a topic a route before its broker has registered. A proxy creates its topic only if
+     * that has no route, so a restored one would keep it from creating the topic in an emptied store.
+     */
+    static boolean isRestorable(Topic topic) {
+        return !topic.topic().equals(TopicKinds.PROXY_TOPIC);
     }
 
     private void restoreTopic(Topic topic) {

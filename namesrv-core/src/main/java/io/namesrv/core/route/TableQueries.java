@@ -199,7 +199,7 @@ final class TableQueries {
                 .map(master -> new MasterTable(
                         master,
                         !tables.returnRounds.isOpen(group),
-                        !tables.returnRounds.hasOnlyParts(group),
+                        tables.returnRounds.hasSmallTable(group),
                         !tables.registrationCache.isIncomplete(master.broker()),
                         queuesOf(tables, group, topics)));
     }

@@ -1,15 +1,19 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.PauseAwareClock;
+import io.namesrv.core.data.BrokerData;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
+import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.SendTarget;
+import io.namesrv.core.data.TopicDismissal;
 import io.namesrv.core.data.TopicKind;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RegistrationScope.Kind;
 import io.namesrv.core.route.RegistrationScope.Sender;
 import io.namesrv.core.route.RegistrationScope.Shown;
 import io.namesrv.core.route.TableRound.Protection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -166,6 +170,25 @@ final class UnregisteredTopics {
         confirm();
         tables.tableRounds.computeIfPresent(
                 group, (name, round) -> round.afterDeadline().orElse(null));
+    }
+
+    /** See {@link RouteInfoManager#dismissLackingTopics}. */
+    TopicDismissal dismiss() {
+        boolean hasMaster = TableQueries.masterTable(tables, group, List.of()).isPresent();
+        Map<TopicQueueEntry, List<String>> topics = tables.topicQueueTable.topicsByQueues(group);
+        List<String> lacking = new ArrayList<>();
+        topics.forEach((queue, names) -> lacking.addAll(queue.omission().isConfirmed() ? names : List.of()));
+        String cluster = tables.group(group).map(BrokerData::cluster).orElse("");
+        List<String> ofApplications = lacking.stream()
+                .filter(TopicKinds.applicationTopicsOf(cluster, group, topics))
+                .toList();
+        if (hasMaster) {
+            lacking.forEach(topic -> transaction.removeTopic(topic, group));
+        } else {
+            updateUnregistered((_, queue) ->
+                    queue.omission().isConfirmed() ? queue.withOmission(Omission.SUSPECTED, queue.withheld()) : queue);
+        }
+        return new TopicDismissal(ofApplications, transaction.commit(Cause.TOPICS_DISMISSED, Optional.empty()));
     }
 
     private void confirm() {

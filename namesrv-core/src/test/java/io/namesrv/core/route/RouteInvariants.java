@@ -146,8 +146,13 @@ public final class RouteInvariants {
                     row.queues().stream().filter(TopicQueueEntry::restored).count();
         }
         bytes += distinctQueues.stream().mapToLong(RouteTableSizeEstimator::of).sum();
-        long attributes = distinctQueues.stream().mapToLong(RouteTableSizeEstimator::ofAttributes).sum();
-        require(attributes == tables.topicQueueTable.attributeBytes(), "wrong size of attributes, expected", attributes);
+        long attributes = distinctQueues.stream()
+                .mapToLong(RouteTableSizeEstimator::ofAttributes)
+                .sum();
+        require(
+                attributes == tables.topicQueueTable.attributeBytes(),
+                "wrong size of attributes, expected",
+                attributes);
         for (Map<String, TopicQueueMappingInfo> mappings : tables.topicQueueMappingInfoTable.values()) {
             for (TopicQueueMappingInfo mapping : mappings.values()) {
                 bytes += RouteTableSizeEstimator.of(mapping);

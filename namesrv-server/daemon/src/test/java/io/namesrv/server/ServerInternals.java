@@ -24,6 +24,7 @@ import io.namesrv.server.process.ServerClocks;
 import io.namesrv.server.request.access.NamesrvAccessControl;
 import io.namesrv.server.request.query.RouteChangeMonitor;
 import io.namesrv.server.request.usage.TopicUsage;
+import io.namesrv.server.route.incident.Dismissals;
 import io.namesrv.server.route.incident.LostBrokers;
 import io.namesrv.server.route.incident.RemovalHistory;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
@@ -212,6 +213,10 @@ public record ServerInternals(NamesrvController controller) {
 
     public RemovalHistory removals() {
         return controller.routeModule.removals();
+    }
+
+    public Dismissals dismissals() {
+        return controller.routeModule.dismissals();
     }
 
     public Inspector inspector() {

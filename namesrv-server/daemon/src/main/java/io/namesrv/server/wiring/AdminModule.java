@@ -257,7 +257,7 @@ public final class AdminModule {
         new EventEndpoint(eventLog).addTo(router);
         new EventStreamEndpoint(eventLog, status, routes, context.clock(), config.get(ConfigKeys.ADMIN_STREAMS_MAX))
                 .addTo(router);
-        new ActionEndpoints(remoting.operations(), routeModule.removals(), routeModule.repair()).addTo(router);
+        new ActionEndpoints(remoting.operations(), routeModule.dismissals(), routeModule.repair()).addTo(router);
 
         new ConfigEndpoints(config, tls.options(), this::valuesInEffect, kvConfig).addTo(router);
 

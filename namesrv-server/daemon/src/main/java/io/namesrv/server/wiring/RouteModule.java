@@ -22,6 +22,7 @@ import io.namesrv.server.route.change.MinBrokerIdNotifier;
 import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.change.RouteEventRecorder;
 import io.namesrv.server.route.change.VersionTimestamps;
+import io.namesrv.server.route.incident.Dismissals;
 import io.namesrv.server.route.incident.RemovalHistory;
 import io.namesrv.server.route.liveness.SilenceMonitor;
 import io.namesrv.server.route.liveness.StoppedBrokerFinder;
@@ -75,9 +76,7 @@ public record RouteModule(
                         timestamps, // first, because the response to an HTTP wait contains the time
                         (change, origin) -> watchers.monitor().onRouteChange(change),
                         new RouteChangeMetrics(context.metrics()),
-                        removals.topics(),
-                        removals.remembered(),
-                        removals.brokers(),
+                        removals,
                         drains,
                         new RouteEventRecorder(context.eventLog(), routes, removals.plannedWork(), context.clock())));
         KVConfigRouteListener.subscribe(kvConfig, routes, changePublisher);
@@ -122,6 +121,10 @@ public record RouteModule(
         if (!stopped.isEmpty()) {
             changePublisher.brokersRemoved(routes.removeStopped(stopped), "start");
         }
+    }
+
+    public Dismissals dismissals() {
+        return removals.dismissals(changePublisher);
     }
 
     /** Removes deleted topics from the usage records. Can read all topics. */

@@ -249,7 +249,7 @@ final class RecordedCluster implements AutoCloseable {
     }
 
     void dismissAt(int server, String group) {
-        servers.get(server).internals().removals().dismiss(group, "operator");
+        servers.get(server).internals().dismissals().dismiss(group, "operator");
     }
 
     void stopServer(int server) throws IOException {

@@ -14,7 +14,8 @@ import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.Findings;
 import io.namesrv.server.peer.repair.PeerRepair;
 import io.namesrv.server.request.operation.AdminOperations;
-import io.namesrv.server.route.incident.RemovalHistory;
+import io.namesrv.server.route.incident.Dismissals;
+import io.namesrv.server.route.incident.Dismissals.Dismissed;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -46,33 +48,34 @@ public final class ActionEndpoints {
      * @param dismissed the number of brokers
      * @param notLost those of them that were not reported as lost, so that only their topics are forgotten
      * @param forgottenTopics the topics that the server no longer expects of their groups
+     * @param removedTopics the topics that have left the routes of their groups, because the masters lack them
      */
-    public record Dismissal(String broker, int dismissed, int notLost, TruncatedNames forgottenTopics) {
-        private static Dismissal of(String broker, List<RemovalHistory.Dismissed> parts) {
+    public record Dismissal(
+            String broker, int dismissed, int notLost, TruncatedNames forgottenTopics, TruncatedNames removedTopics) {
+        private static Dismissal of(String broker, List<Dismissed> parts) {
             int notLost =
                     (int) parts.stream().filter(part -> part.brokers() == 0).count();
             return new Dismissal(
                     broker,
-                    notLost
-                            + parts.stream()
-                                    .mapToInt(RemovalHistory.Dismissed::brokers)
-                                    .sum(),
+                    notLost + parts.stream().mapToInt(Dismissed::brokers).sum(),
                     notLost,
-                    TruncatedNames.of(
-                            parts.stream()
-                                    .flatMap(part -> part.topics().stream())
-                                    .distinct(),
-                            Findings.LIMIT));
+                    namesOf(parts, Dismissed::topics),
+                    namesOf(parts, Dismissed::removed));
+        }
+
+        private static TruncatedNames namesOf(List<Dismissed> parts, Function<Dismissed, Set<String>> topics) {
+            return TruncatedNames.of(
+                    parts.stream().map(topics).flatMap(Set::stream).distinct(), Findings.LIMIT);
         }
     }
 
     private final AdminOperations adminOperations;
-    private final RemovalHistory removals;
+    private final Dismissals dismissals;
     private final PeerRepair repair;
 
-    public ActionEndpoints(AdminOperations adminOperations, RemovalHistory removals, PeerRepair repair) {
+    public ActionEndpoints(AdminOperations adminOperations, Dismissals dismissals, PeerRepair repair) {
         this.adminOperations = adminOperations;
-        this.removals = removals;
+        this.dismissals = dismissals;
         this.repair = repair;
     }
 
@@ -102,15 +105,15 @@ public final class ActionEndpoints {
 
     private AdminResponse dismiss(AdminRequest request) {
         String broker = request.path().get(4);
-        RemovalHistory.Dismissed whole = removals.dismiss(broker, request.peer());
+        Dismissed whole = dismissals.dismiss(broker, request.peer());
         if (!whole.isEmpty()) {
             return AdminResponse.json(Dismissal.of(broker, List.of(whole)));
         }
         broker = UserText.strip(broker);
         List<String> unknown = new ArrayList<>();
-        List<RemovalHistory.Dismissed> parts = new ArrayList<>();
+        List<Dismissed> parts = new ArrayList<>();
         for (String name : new LinkedHashSet<>(UserText.split(broker))) {
-            RemovalHistory.Dismissed part = removals.dismiss(name, request.peer());
+            Dismissed part = dismissals.dismiss(name, request.peer());
             if (part.isEmpty()) {
                 unknown.add(name);
             } else {
@@ -125,13 +128,18 @@ public final class ActionEndpoints {
             TruncatedNames topics = dismissal.forgottenTopics();
             Phrase message =
                     Phrase.of("no lost broker matches {}; the others are dismissed", String.join(", ", unknown));
-            throw BrokerEndpoints.brokerNotFound(
-                    topics.total() == 0
-                            ? message
-                            : Phrase.of(
-                                    "{}, and their earlier topics are forgotten: {}",
-                                    message,
-                                    Phrase.join(topics.items(), topics.total())));
+            if (topics.total() > 0) {
+                message = Phrase.of(
+                        "{}, and their earlier topics are forgotten: {}",
+                        message,
+                        Phrase.join(topics.items(), topics.total()));
+            }
+            TruncatedNames removed = dismissal.removedTopics();
+            if (removed.total() > 0) {
+                message = Phrase.of(
+                        "{}; removed from their routes: {}", message, Phrase.join(removed.items(), removed.total()));
+            }
+            throw BrokerEndpoints.brokerNotFound(message);
         }
         return AdminResponse.json(dismissal);
     }

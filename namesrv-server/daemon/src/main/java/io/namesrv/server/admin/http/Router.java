@@ -76,7 +76,7 @@ public final class Router {
         return this;
     }
 
-    /** Adds a POST endpoint that affects no client or broker. Callers on this machine can always use it. */
+    /** Adds a POST endpoint that can affect no working route. Callers on this machine can always use it. */
     public Router addLocalAction(String pattern, Function<AdminRequest, AdminResponse> endpoint) {
         entries.add(new Entry(segments(pattern), HttpMethod.POST, false, true, toAsync(endpoint)));
         return this;

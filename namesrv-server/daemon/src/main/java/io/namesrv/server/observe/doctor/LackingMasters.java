@@ -14,9 +14,7 @@ import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.finding.SilencedFindings;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.Placement;
-import io.namesrv.server.route.incident.GroupTopics;
 import io.namesrv.server.route.incident.RememberedGroup;
-import io.namesrv.server.route.incident.RememberedRow.Status;
 import io.namesrv.server.route.incident.RememberedTopics;
 import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Instant;
@@ -79,8 +77,6 @@ final class LackingMasters {
     private final TopicDiagnosis diagnosis;
     private final Set<String> autoCreators;
     private final RememberedTopics remembered;
-    private final Map<String, Set<String>> dismissed = new HashMap<>();
-    private @Nullable Predicate<String> isQueried;
 
     LackingMasters(Inspection inspection, TopicDiagnosis diagnosis) {
         this.inspection = inspection;
@@ -116,15 +112,14 @@ final class LackingMasters {
             List<String> topics = lacks.isEmpty()
                     ? List.of()
                     : placement.topics().stream().filter(isReported).toList();
-            List<Lack> reported = lacks.stream()
-                    .map(lack -> lack.withTopics(withoutDismissed(topics, lack.group())))
-                    .filter(lack -> !lack.topics().isEmpty())
-                    .toList();
+            List<Lack> reported = topics.isEmpty()
+                    ? List.of()
+                    : lacks.stream().map(lack -> lack.withTopics(topics)).toList();
             reported.forEach(lack -> byGroup.computeIfAbsent(lack.group(), _ -> new ArrayList<>())
                     .add(lack));
             if (failing && reported.stream().anyMatch(lack -> !silences.apply(lack.group()))) {
                 findings.countUnavailableTopics(
-                        countOtherwiseAvailable(topicsOf(reported, topics), placement.queues()),
+                        countOtherwiseAvailable(topics, placement.queues()),
                         reported.stream().map(Lack::group).toList());
             }
         }
@@ -139,34 +134,6 @@ final class LackingMasters {
                 List.copyOf(byGroup.keySet()),
                 group -> inspection.doubts().aboutGroups(List.of(group)),
                 group -> describe(group, Objects.requireNonNull(byGroup.get(group)), findings.limit()));
-    }
-
-    private static List<String> topicsOf(List<Lack> lacks, List<String> all) {
-        return lacks.stream().anyMatch(lack -> lack.topics().size() == all.size())
-                ? all
-                : lacks.stream()
-                        .flatMap(lack -> lack.topics().stream())
-                        .distinct()
-                        .toList();
-    }
-
-    /** A dismissed topic stays reported only while clients query it. */
-    private List<String> withoutDismissed(List<String> topics, String group) {
-        Set<String> hidden = dismissedOf(group);
-        if (hidden.isEmpty()) {
-            return topics;
-        }
-        Predicate<String> queried =
-                isQueried != null ? isQueried : inspection.sources().usage().currentTopics();
-        isQueried = queried;
-        return topics.stream()
-                .filter(queried.or(topic -> !hidden.contains(topic)))
-                .toList();
-    }
-
-    private Set<String> dismissedOf(String group) {
-        return dismissed.computeIfAbsent(
-                group, _ -> GroupTopics.namesOf(remembered.of(group).stream().toList(), Status.DISMISSED::equals));
     }
 
     /** Returns what the layout cannot show as a mark: reduced topics, and the topics of groups without members. */
@@ -293,14 +260,6 @@ final class LackingMasters {
                             "{} This is not yet confirmed, because the master can still register further topics.",
                             cause)
                     : OutageChecks.notYetConfirmed(cause, true);
-        }
-        if (dismissedOf(group).containsAll(all.names().items())) {
-            advice = inDoubt ? Advice.STOP_CLIENTS_OR_CREATE_READ_ONLY : Advice.STOP_CLIENTS_OR_CREATE;
-        }
-        if (all.names().items().stream().anyMatch(dismissedOf(group)::contains)) {
-            repair = repair.startingWith(Phrase.of(
-                    "Dismissed topics stay reported while clients query them. They leave the routes of {} when this name server restarts.",
-                    group));
         }
         return Finding.ofGroup(group, cause)
                 .aboutTopics(all.names())

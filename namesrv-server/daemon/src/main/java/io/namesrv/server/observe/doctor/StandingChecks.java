@@ -136,13 +136,13 @@ public final class StandingChecks {
 
     Results run(NamesrvConfig config, Instant now) {
         CommandSuggester suggester = sources.servers().suggester();
-        long removalsVersion = sources.removals().update();
+        sources.removals().update();
+        long removalsVersion = sources.removals().version();
         Map<String, List<RemovedQueues>> replaced = TopicChecks.neededOfReplacedGroups(sources, now);
         List<Object> input = List.of(
                 sources.routes().publishedVersion(),
                 removalsVersion,
                 replaced,
-                TopicChecks.neededOfDismissed(sources),
                 sources.kvConfig().all(),
                 sources.routes().markChanges(),
                 BrokerReleases.of(sources),

@@ -16,8 +16,6 @@ import io.namesrv.server.observe.layout.Placement;
 import io.namesrv.server.peer.directory.PeerView;
 import io.namesrv.server.protocol.NameValidator;
 import io.namesrv.server.request.usage.TopicUsage.MissingTopic;
-import io.namesrv.server.route.incident.GroupTopics;
-import io.namesrv.server.route.incident.RememberedRow.Status;
 import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,15 +65,6 @@ final class TopicChecks {
         List<String> names = new ArrayList<>(sources.routes().allTopicList());
         names.addAll(missingTopics(sources, removed::contains, inspection.now()).keySet());
         return names;
-    }
-
-    /** Returns the dismissed topics that are still in the routes, and that clients still query. */
-    static Set<String> neededOfDismissed(ClusterSources sources) {
-        Set<String> dismissed =
-                GroupTopics.namesOf(sources.removals().remembered().groups(), Status.DISMISSED::equals);
-        return dismissed.isEmpty()
-                ? dismissed
-                : dismissed.stream().filter(sources.usage().currentTopics()).collect(Collectors.toSet());
     }
 
     /** Returns the sorted topics whose writable groups all fail to respond, although no peer has confirmed their failure. */

@@ -40,7 +40,7 @@ public final class RouteChangeMetrics implements RouteChangePublisher.Listener {
             case CONNECTION_CLOSED -> "close";
             case EXPIRED, STOPPED -> "expire";
             case PERM_WIPED, PERM_ADDED, WRITE_STOP -> "perm";
-            case TOPIC_REGISTERED, TOPIC_DELETED -> "topic";
+            case TOPIC_REGISTERED, TOPIC_DELETED, TOPICS_DISMISSED -> "topic";
             case KV_CHANGED, ORDER_CONFIG -> "kv";
         };
     }

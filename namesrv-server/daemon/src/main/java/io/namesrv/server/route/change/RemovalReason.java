@@ -48,6 +48,7 @@ public enum RemovalReason implements Labeled {
                     PERM_ADDED,
                     TOPIC_REGISTERED,
                     TOPIC_DELETED,
+                    TOPICS_DISMISSED,
                     KV_CHANGED,
                     ORDER_CONFIG,
                     WRITE_STOP -> NO_LONGER_REGISTERED;

@@ -44,7 +44,7 @@ public final class RouteEventRecorder implements RouteChangePublisher.Listener {
     /** Decides whether the removal of a broker is planned work. The event of the removal stores the result. */
     @FunctionalInterface
     public interface ServiceStates {
-        /** @param wasDrained whether the change that the caller describes has ended a drain */
+        /** Returns whether a group is out of service. {@code wasDrained} states that the change has ended a drain. */
         boolean isOutOfService(String group, boolean wasDrained);
     }
 

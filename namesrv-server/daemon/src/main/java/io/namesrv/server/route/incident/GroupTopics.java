@@ -79,36 +79,43 @@ public record GroupTopics(Map<RememberedRow, List<String>> names, boolean comple
                 .map(Map.Entry::getValue);
     }
 
-    /** Returns a copy without the topics that have a status. */
+    /** Returns these topics without those that have a status. */
     GroupTopics without(Predicate<Status> status) {
-        Map<RememberedRow, List<String>> retained = new HashMap<>(names);
-        retained.keySet().removeIf(row -> status.test(row.status()));
-        return new GroupTopics(Collections.unmodifiableMap(retained), complete);
+        return withLists((row, all) -> status.test(row.status()) ? List.of() : all);
     }
 
-    /** Returns a copy without a topic of a row. */
-    GroupTopics without(RememberedRow row, String topic) {
-        Map<RememberedRow, List<String>> retained = new HashMap<>(names);
-        retained.computeIfPresent(row, (_, all) -> {
-            List<String> others = new ArrayList<>(all);
-            others.remove(Collections.binarySearch(all, topic, ORDER));
-            return others.isEmpty() ? null : List.copyOf(others);
+    /**
+     * Returns these topics without one of them.
+     *
+     * @param shortened the lists without that topic, by their originals, so that groups continue to share them
+     */
+    GroupTopics without(String topic, IdentityHashMap<List<String>, List<String>> shortened) {
+        return withLists((_, all) -> {
+            int index = Collections.binarySearch(all, topic, ORDER);
+            return index < 0 ? all : shortened.computeIfAbsent(all, _ -> SharedNames.without(all, index));
         });
-        return new GroupTopics(Collections.unmodifiableMap(retained), complete);
+    }
+
+    /** Replaces the list of each row, and omits the rows without names. Returns this object if no list has changed. */
+    @SuppressWarnings("ReferenceEquality") // comparing the lists would read all names
+    GroupTopics withLists(BiFunction<RememberedRow, List<String>, List<String>> replacement) {
+        Map<RememberedRow, List<String>> changed = new HashMap<>();
+        names.forEach((row, before) -> {
+            List<String> after = replacement.apply(row, before);
+            if (after != before) {
+                changed.put(row, after);
+            }
+        });
+        if (changed.isEmpty()) {
+            return this;
+        }
+        names.forEach(changed::putIfAbsent);
+        changed.values().removeIf(List::isEmpty);
+        return new GroupTopics(Collections.unmodifiableMap(changed), complete);
     }
 
     GroupTopics incomplete() {
         return new GroupTopics(names, false);
-    }
-
-    /** Returns an equal value that shares its lists with other groups. */
-    GroupTopics sharingWith(Stream<GroupTopics> others) {
-        List<List<String>> known = others.flatMap(other -> other.names.values().stream())
-                .filter(list -> list.size() >= SharedNames.NAMES_MIN)
-                .toList();
-        Map<RememberedRow, List<String>> shared = new HashMap<>(names);
-        shared.replaceAll((_, own) -> own.size() < SharedNames.NAMES_MIN ? own : SharedNames.share(own, known));
-        return new GroupTopics(Collections.unmodifiableMap(shared), complete);
     }
 
     /**

@@ -86,6 +86,19 @@ final class Loss {
                         replaced));
     }
 
+    /** Returns a copy that can be read without the lock. */
+    Loss copy() {
+        Loss copy = new Loss(broker, event);
+        copy.unheard = unheard;
+        copy.wasConfirmed = wasConfirmed;
+        copy.hadLasted = hadLasted;
+        copy.idTaken = idTaken;
+        copy.dismissed = dismissed;
+        copy.demotedOnPurpose = demotedOnPurpose;
+        copy.replaced = replaced;
+        return copy;
+    }
+
     int weight() {
         return event.details().weight();
     }

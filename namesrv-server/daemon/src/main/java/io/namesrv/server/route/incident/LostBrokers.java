@@ -9,9 +9,7 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.RemovalReason;
-import io.namesrv.server.route.change.RouteChangePublisher;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,12 +17,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,21 +39,20 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A broker that this server has not heard since its start can be running. Its loss is therefore confirmed only when
  * the {@link WaitingTime} has ended.
+ *
+ * <p>Readers hold the lock only while they copy the losses, so that the threads that change routes do not wait for them.
  */
-public final class LostBrokers implements RouteChangePublisher.Listener {
-    private static final Set<EventType> EVENT_TYPES = Set.of(
+public final class LostBrokers {
+    private static final Set<EventType> ARRIVALS = Set.of(
             EventType.BROKER_REGISTERED,
             EventType.BROKER_CHANGED,
             EventType.BROKER_RECOVERED,
-            EventType.BROKER_BORROWED,
-            EventType.BROKER_UNREGISTERED,
-            EventType.BROKER_CONNECTION_CLOSED,
-            EventType.BROKER_EVICTED,
-            EventType.BROKER_DISMISSED);
+            EventType.BROKER_BORROWED);
+
+    private static final Set<EventType> REMOVALS =
+            Set.of(EventType.BROKER_UNREGISTERED, EventType.BROKER_CONNECTION_CLOSED, EventType.BROKER_EVICTED);
 
     static final Duration RETENTION = Duration.ofDays(1);
-
-    private static final int LOSSES_MAX = 2000;
 
     /**
      * A broker that was removed and has not returned.
@@ -101,11 +98,11 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     private final WaitingTime waitingTime;
     private final Clock clock;
 
-    /** The oldest first. A dismissed broker stays, so that its return does not count as the replacement of another. */
-    private final Map<MemberKey, Loss> losses = new LinkedHashMap<>();
+    /** A dismissed broker stays, so that its return does not count as the replacement of another. */
+    private final LossTable losses = new LossTable();
 
-    /** The members according to the events. Unlike the tables, this set knows the members before a restart. */
-    private final Set<MemberKey> members = new HashSet<>();
+    /** The addresses of each group according to the events. Unlike the tables, they include those before a restart. */
+    private final Map<String, Set<String>> members = new HashMap<>();
 
     /** When the first member of each new group has registered, by its address. A removal there ends the entry. */
     private final Map<String, Instant> newGroups = new HashMap<>();
@@ -116,8 +113,10 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     /** The restored members that a change has just removed. The event that follows does not show their lease. */
     private final Set<MemberKey> removedUnheard = new HashSet<>();
 
-    private List<?> versioned = List.of();
-    private long version;
+    /** The results that {@link #version} has last seen. */
+    private final AtomicReference<Versioned> versioned = new AtomicReference<>(new Versioned(List.of(), 0));
+
+    private record Versioned(List<?> results, long version) {}
 
     /**
      * Follows brokers through the events of their route changes, so that restored events have the same effect as new
@@ -131,69 +130,82 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         this.waitingTime = waitingTime;
         this.clock = clock;
 
-        EVENT_TYPES.forEach(type -> eventLog.addListener(type, this::update));
+        ARRIVALS.forEach(type -> eventLog.addListener(type, this::update));
+        REMOVALS.forEach(type -> eventLog.addListener(type, this::update));
+        eventLog.addListener(EventType.BROKER_DISMISSED, this::update);
     }
 
     /** Restores the losses of earlier runs. The tables must contain only the snapshot. */
     synchronized void restore(List<Event> events, Optional<StoredLosses.Content> stored) {
         long lastStored = stored.map(StoredLosses.Content::lastEvent).orElse(0L);
         events.stream().filter(event -> event.seq() <= lastStored).forEach(event -> apply(event, true));
-        losses.clear();
+        losses.all().forEach(losses::remove);
         stored.ifPresent(file -> {
             file.brokers().stream()
                     .flatMap(broker -> Loss.restore(broker).stream())
-                    .forEach(loss -> add(new MemberKey(loss.broker.name(), loss.broker.address()), loss));
+                    .forEach(losses::add);
             file.members()
                     .forEach((group, addresses) ->
-                            addresses.forEach(address -> members.add(new MemberKey(group, address))));
+                            addresses.forEach(address -> addMember(new MemberKey(group, address))));
         });
         events.stream().filter(event -> event.seq() > lastStored).forEach(event -> apply(event, true));
-        for (Loss loss : losses.values()) {
+        for (Loss loss : losses.all()) {
             // Events do not show whether a start has waited long enough for a stopped broker.
             loss.wasConfirmed |= loss.event.seq() > lastStored && loss.broker.reason() != RemovalReason.STOPPED;
             loss.unheard = true;
         }
         for (BrokerLiveInfo live : routes.brokers()) {
             // After a crash, the snapshot can show the end of a loss. Its other members must not count as new.
-            Loss own = losses.get(MemberKey.of(live));
-            if ((own != null && !own.isDemotion()) || succeedsLoss(live)) {
+            Optional<Loss> own = losses.find(live.brokerName(), live.brokerAddr());
+            if (own.filter(loss -> !loss.isDemotion()).isPresent() || succeedsLoss(live)) {
                 follow(live);
             }
-            members.add(MemberKey.of(live));
+            addMember(MemberKey.of(live));
         }
     }
 
     /** Returns no losses if all are intended, because the file exists only while it has something to report. */
-    synchronized List<StoredLosses.Broker> toStored() {
-        if (recent().findAny().isEmpty()) {
+    List<StoredLosses.Broker> toStored() {
+        List<Loss> all = copies();
+        if (recent(all).findAny().isEmpty()) {
             return List.of();
         }
-        return losses.values().stream()
-                .map(loss -> loss.toStored(isConfirmed(loss), clock.instant()))
-                .toList();
+        Instant now = clock.instant();
+        return all.stream().map(loss -> loss.toStored(isConfirmed(loss), now)).toList();
     }
 
-    synchronized Map<String, List<String>> membersOfLossGroups() {
-        Set<String> groups = expectedGroups();
-        return members.stream()
-                .filter(member -> groups.contains(member.group()))
+    Map<String, List<String>> membersOfLossGroups() {
+        return expectedGroups().stream()
+                .flatMap(group -> membersOf(group).stream().map(address -> new MemberKey(group, address)))
                 .sorted(Comparator.comparing(MemberKey::address))
                 .collect(Collectors.groupingBy(
                         MemberKey::group, Collectors.mapping(MemberKey::address, Collectors.toList())));
     }
 
-    private boolean succeedsLoss(BrokerLiveInfo live) {
-        return losses.values().stream()
-                .anyMatch(loss -> !loss.idTaken
-                        && loss.broker.id() == live.brokerId()
-                        && loss.broker.name().equals(live.brokerName()));
+    private synchronized List<String> membersOf(String group) {
+        return List.copyOf(members.getOrDefault(group, Set.of()));
     }
 
-    /** Treats the brokers that the start has copied from peers as if they had registered. */
-    synchronized void followCopied(List<BrokerLiveInfo> brokers) {
-        brokers.stream()
-                .filter(live -> !members.contains(MemberKey.of(live)) || succeedsLoss(live))
-                .forEach(this::follow);
+    /** Returns whether the member is new. */
+    private boolean addMember(MemberKey member) {
+        return members.computeIfAbsent(member.group(), _ -> new HashSet<>()).add(member.address());
+    }
+
+    private boolean succeedsLoss(BrokerLiveInfo live) {
+        return losses.ofGroup(live.brokerName()).stream()
+                .anyMatch(loss -> !loss.idTaken && loss.broker.id() == live.brokerId());
+    }
+
+    /** Treats the brokers that the start has copied from peers as if they had registered, and returns them. */
+    synchronized List<BrokerLiveInfo> followCopied(List<BrokerLiveInfo> brokers) {
+        List<BrokerLiveInfo> copied = new ArrayList<>();
+        for (BrokerLiveInfo live : brokers) {
+            if (!membersOf(live.brokerName()).contains(live.brokerAddr()) || succeedsLoss(live)) {
+                follow(live);
+                copied.add(live);
+            }
+        }
+        return copied;
     }
 
     private void follow(BrokerLiveInfo live) {
@@ -203,8 +215,7 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     /** Must be called before the events of the change are recorded. */
-    @Override
-    public void changed(RouteChange change, ChangeOrigin origin) {
+    void changed(RouteChange change) {
         for (RouteChange.Edit edit : change.edits()) {
             if (edit instanceof RouteChange.MemberEdit member && member.after().isEmpty()) {
                 member.before().filter(live -> live.lease().isUnheard()).ifPresent(this::markUnheard);
@@ -228,25 +239,15 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
             return;
         }
         MemberKey member = new MemberKey(details.broker(), affected.addr());
-        switch (details.kind()) {
-            case BROKER_REGISTERED, BROKER_CHANGED, BROKER_RECOVERED, BROKER_BORROWED -> {
-                if (restored || isRegistered(member)) {
-                    registered(member, affected.id(), event);
-                }
+        if (ARRIVALS.contains(details.kind()) && (restored || isRegistered(member))) {
+            registered(member, affected.id(), event);
+        } else if (REMOVALS.contains(details.kind())) {
+            if (restored || !isRegistered(member)) {
+                removed(member, affected.id(), event);
             }
-            case BROKER_UNREGISTERED, BROKER_CONNECTION_CLOSED, BROKER_EVICTED -> {
-                if (restored || !isRegistered(member)) {
-                    removed(member, affected.id(), event);
-                }
-                removedUnheard.remove(member);
-            }
-            case BROKER_DISMISSED -> {
-                Loss loss = losses.get(member);
-                if (loss != null) {
-                    loss.dismissed = true;
-                }
-            }
-            default -> {}
+            removedUnheard.remove(member);
+        } else if (details.kind() == EventType.BROKER_DISMISSED) {
+            losses.find(member.group(), member.address()).ifPresent(loss -> loss.dismissed = true);
         }
     }
 
@@ -255,46 +256,37 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
                 .anyMatch(live -> live.brokerAddr().equals(member.address()));
     }
 
-    /** A new address must replace a current loss, and not one that is no longer reported. */
-    private void removeExpired(Instant now) {
-        Instant oldest = now.minus(RETENTION);
-        losses.values().removeIf(loss -> !loss.broker.at().isAfter(oldest));
+    private @Nullable Loss removeLossOf(MemberKey member) {
+        Optional<Loss> loss = losses.find(member.group(), member.address());
+        loss.ifPresent(losses::remove);
+        return loss.orElse(null);
     }
 
     private void registered(MemberKey member, long id, Event event) {
-        removeExpired(event.at());
-        Loss previous = losses.remove(member);
+        // A new address must replace a current loss, and not one that is no longer reported.
+        losses.removeUntil(event.at().minus(RETENTION), member.group());
+        Loss previous = removeLossOf(member);
         boolean isSuccessor = takenOver.remove(member.group() + "/" + id);
-        boolean isNew = members.add(member) && previous == null && !isSuccessor;
+        boolean isNew = addMember(member) && previous == null && !isSuccessor;
         if (id == MasterAddress.ID) {
-            losses.values()
-                    .removeIf(loss -> loss.isDemotion() && loss.broker.name().equals(member.group()));
+            losses.ofGroup(member.group()).stream().filter(Loss::isDemotion).forEach(losses::remove);
         } else {
-            demotionOf(member, previous, event).ifPresent(loss -> losses.put(member, loss));
+            demotionOf(member, previous, event).ifPresent(losses::add);
         }
-        List<Loss> ofGroup = losses.values().stream()
-                .filter(loss -> loss.broker.name().equals(member.group()))
-                .toList();
+        List<Loss> ofGroup = losses.ofGroup(member.group());
         List<Loss> withId =
                 ofGroup.stream().filter(loss -> loss.broker.id() == id).toList();
         withId.forEach(loss -> loss.idTaken = true);
-        if (isNew && ofGroup.isEmpty() && isOnlyMember(member)) {
+        if (isNew && ofGroup.isEmpty() && membersOf(member.group()).size() == 1) {
             newGroups.put(member.address(), event.at());
-            losses.forEach((lost, loss) -> loss.replaced |= lost.address().equals(member.address()));
+            losses.atAddress(member.address()).forEach(loss -> loss.replaced = true);
         } else if (isNew) {
             // After an election, a replaced member can have any ID. A new slave does not replace a missing master.
             Stream<Loss> others = ofGroup.stream().filter(loss -> loss.idTaken || loss.broker.id() != MasterAddress.ID);
             (withId.isEmpty() ? others : withId.stream())
                     .min(Comparator.comparing(Loss::isIntended))
-                    .ifPresent(losses.values()::remove);
+                    .ifPresent(losses::remove);
         }
-    }
-
-    private boolean isOnlyMember(MemberKey member) {
-        return members.stream()
-                        .filter(other -> other.group().equals(member.group()))
-                        .count()
-                == 1;
     }
 
     /** Returns the loss that remains if the master of a group registers as a slave. */
@@ -330,15 +322,15 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     private void removed(MemberKey member, long id, Event event) {
-        members.remove(member);
-
+        members.computeIfPresent(
+                member.group(), (_, others) -> others.remove(member.address()) && others.isEmpty() ? null : others);
         Instant newGroupAt = newGroups.remove(member.address());
         RemovalReason reason = RemovalReason.of(event.details()).orElse(null);
         if (reason == null) {
             takenOver.add(member.group() + "/" + id);
             return;
         }
-        Loss previous = losses.remove(member);
+        Loss previous = removeLossOf(member);
         boolean wasDemoted = previous != null && previous.isDemotion();
         LostBroker broker = previous != null && wasDemoted && !previous.isIntended()
                 ? previous.broker.because(reason, event.at())
@@ -348,30 +340,31 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
         // A new group can take the address of a dead broker before that broker is evicted.
         loss.replaced = newGroupAt != null
                 && newGroupAt.isAfter(broker.lastSeen())
-                && members.stream().anyMatch(other -> other.address().equals(member.address()));
+                && members.values().stream().anyMatch(addresses -> addresses.contains(member.address()));
         crashes.record(broker);
-        add(member, loss);
+        losses.add(loss);
     }
 
-    private void add(MemberKey member, Loss loss) {
-        losses.put(member, loss);
-        int weight = losses.values().stream().mapToInt(Loss::weight).sum();
-        for (var oldest = losses.values().iterator(); weight > LOSSES_MAX; oldest.remove()) {
-            weight -= oldest.next().weight();
-        }
+    private synchronized List<Loss> copies() {
+        return losses.all().stream().map(Loss::copy).toList();
+    }
+
+    private synchronized List<Loss> copiesOf(String group) {
+        return losses.ofGroup(group).stream().map(Loss::copy).toList();
     }
 
     /** Returns the lost brokers, the latest first. */
-    private synchronized List<Loss> current() {
-        return recent().filter(loss -> !loss.replaced && (loss.unheard || isConfirmed(loss)))
+    private List<Loss> current(List<Loss> copies) {
+        return recent(copies)
+                .filter(loss -> !loss.replaced && (loss.unheard || isConfirmed(loss)))
                 .sorted(Comparator.comparingLong(loss -> -loss.event.seq()))
                 .toList();
     }
 
-    /** Returns the brokers that are lost, or that will be unless they register soon. The caller must hold the lock. */
-    private Stream<Loss> recent() {
+    /** Returns the brokers that are lost, or that will be unless they register soon. */
+    private Stream<Loss> recent(List<Loss> copies) {
         Instant oldest = clock.instant().minus(RETENTION);
-        return losses.values().stream()
+        return copies.stream()
                 .filter(loss -> !loss.isIntended() && loss.broker.at().isAfter(oldest));
     }
 
@@ -385,24 +378,32 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     /** Returns a number that increases whenever the losses change, also by the passing of time. */
-    synchronized long version() {
-        List<?> current = List.of(losses(), recent().toList());
-        if (!current.equals(versioned)) {
-            versioned = current;
-            version++;
-        }
-        return version;
+    long version() {
+        List<?> results = List.of(
+                losses(),
+                recent(copies())
+                        .map(loss -> List.of(loss.event.seq(), loss.broker))
+                        .toList());
+        return versioned
+                .updateAndGet(
+                        last -> last.results().equals(results) ? last : new Versioned(results, last.version() + 1))
+                .version();
     }
 
     /** Returns the brokers that were lost within the last day and are not dismissed, the latest first. */
     public List<LostBroker> list() {
-        return current().stream().map(loss -> loss.broker).toList();
+        return current(copies()).stream().map(loss -> loss.broker).toList();
+    }
+
+    /** Returns the brokers of {@link #list} that belong to a group. */
+    List<LostBroker> ofGroup(String group) {
+        return current(copiesOf(group)).stream().map(loss -> loss.broker).toList();
     }
 
     /** Returns the brokers of {@link #list}, divided by how certain their loss is. */
-    public synchronized Losses losses() {
+    public Losses losses() {
         Losses all = new Losses(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Loss loss : current()) {
+        for (Loss loss : current(copies())) {
             List<LostBroker> unconfirmed = loss.wasConfirmed ? all.beforeStart() : all.awaited();
             (isConfirmed(loss) ? all.confirmed() : unconfirmed).add(loss.broker);
         }
@@ -410,24 +411,41 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     /** Returns the dismissed and the uncertain losses too. A peer needs them for as long as it misses these brokers. */
-    public synchronized List<LostBroker> all() {
-        return losses.values().stream().map(loss -> loss.broker).toList();
+    public List<LostBroker> all() {
+        return copies().stream().map(loss -> loss.broker).toList();
     }
 
     /** Returns the lost masters that have no successor, including those that still have time to register. */
-    public synchronized List<LostBroker> missingMasters() {
-        return recent().filter(Loss::isMissingMaster).map(loss -> loss.broker).toList();
+    public List<LostBroker> missingMasters() {
+        return recent(copies())
+                .filter(Loss::isMissingMaster)
+                .map(loss -> loss.broker)
+                .toList();
+    }
+
+    /** Returns the first of the {@link #missingMasters} of a group. */
+    Optional<LostBroker> missingMasterOf(String group) {
+        return lossesOfMaster(group).map(loss -> loss.broker).findFirst();
     }
 
     /** Returns whether the master of a group was lost well before an earlier run of this server stopped. */
-    public synchronized boolean hadLostMaster(String group) {
-        return recent().anyMatch(loss ->
-                loss.hadLasted && loss.isMissingMaster() && loss.broker.name().equals(group));
+    public boolean hadLostMaster(String group) {
+        return lossesOfMaster(group).anyMatch(loss -> loss.hadLasted);
+    }
+
+    /** Returns whether the master of a group has shut down just before an earlier run of this server stopped. */
+    boolean hasStoppedWithServer(String group) {
+        return lossesOfMaster(group)
+                .anyMatch(loss -> !loss.hadLasted && loss.broker.reason() == RemovalReason.UNREGISTERED);
+    }
+
+    private Stream<Loss> lossesOfMaster(String group) {
+        return recent(copiesOf(group)).filter(Loss::isMissingMaster);
     }
 
     /** Returns the removal events of {@link #list}. */
     public List<Event> events() {
-        return current().stream()
+        return current(copies()).stream()
                 .filter(loss -> !loss.isDemotion())
                 .map(loss -> loss.event)
                 .toList();
@@ -439,18 +457,18 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
     }
 
     /** Returns the groups of all losses that are or can be reported. */
-    synchronized Set<String> expectedGroups() {
-        return recent().map(loss -> loss.broker.name()).collect(Collectors.toSet());
+    Set<String> expectedGroups() {
+        return recent(copies()).map(loss -> loss.broker.name()).collect(Collectors.toSet());
     }
 
     /** Returns those of the {@link #expectedGroups} that have no topics. */
-    synchronized Set<String> absentGroups() {
-        return withoutTopics(recent().map(loss -> loss.broker));
+    Set<String> absentGroups() {
+        return withoutTopics(recent(copies()).map(loss -> loss.broker));
     }
 
     /** Returns the groups without topics of which a new group has taken an address. */
-    public synchronized Set<String> replacedGroups() {
-        return withoutTopics(recent().filter(loss -> loss.replaced).map(loss -> loss.broker));
+    public Set<String> replacedGroups() {
+        return withoutTopics(recent(copies()).filter(loss -> loss.replaced).map(loss -> loss.broker));
     }
 
     private Set<String> withoutTopics(Stream<LostBroker> brokers) {
@@ -465,8 +483,9 @@ public final class LostBrokers implements RouteChangePublisher.Listener {
      * @param group the name of a group, or {@code NAME/ID} or the address of one member
      * @param by the author
      */
-    synchronized List<LostBroker> dismiss(String group, String by) {
-        List<LostBroker> dismissed = recent().map(loss -> loss.broker)
+    List<LostBroker> dismiss(String group, String by) {
+        List<LostBroker> dismissed = recent(copies())
+                .map(loss -> loss.broker)
                 .filter(lost -> List.of(lost.name(), lost.name() + "/" + lost.id(), lost.address())
                         .contains(group))
                 .toList();

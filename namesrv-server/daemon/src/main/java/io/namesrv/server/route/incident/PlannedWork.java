@@ -8,9 +8,6 @@ import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.route.change.RouteEventRecorder;
 import io.namesrv.server.route.incident.LostBrokers.LostBroker;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -43,14 +40,7 @@ public final class PlannedWork implements RouteEventRecorder.ServiceStates {
     /** Returns whether a group is out of service. If its master is lost, the state at the time of that loss counts. */
     @Override
     public boolean isOutOfService(String group, boolean wasDrained) {
-        return groupsOutOfService(wasDrained).test(group);
-    }
-
-    /** Like {@link #isOutOfService}, but reads the losses once for many groups. */
-    public Predicate<String> groupsOutOfService(boolean wasDrained) {
-        Map<String, LostBroker> masters = new HashMap<>();
-        lost.missingMasters().forEach(master -> masters.putIfAbsent(master.name(), master));
-        return group -> Optional.ofNullable(masters.get(group))
+        return lost.missingMasterOf(group)
                 .map(LostBroker::outOfService)
                 .orElseGet(() -> !failedInService.contains(group) && (wasDrained || !isInService(group)));
     }

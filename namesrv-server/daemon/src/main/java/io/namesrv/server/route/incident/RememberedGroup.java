@@ -49,7 +49,8 @@ public record RememberedGroup(
      *
      * @param counter the counter of its data version, which decides only about {@link Status#COPIED} topics
      * @param topics the number of its topics of applications; 0 if that is unknown
-     * @param missed the most of them that a successor has lacked at one time. Sends can create them again in an empty store.
+     * @param missed the most of them that a whole table of its latest successor has lacked. Sends can create them again in an
+     *     empty store.
      * @param crashed whether this server has seen it leave without unregistering, or a predecessor whose topics it has not shown
      * @param slaves the latest addresses at which the group had slaves
      * @param promoted whether its latest successor was a slave of the group before, or has won an election
@@ -171,7 +172,7 @@ public record RememberedGroup(
      */
     RememberedGroup comparedWith(MasterTable table, Instant now, BiConsumer<RememberedRow, String> dropped) {
         Status ofCopied =
-                table.master().dataVersion().counter() < master.counter() ? Status.REGISTERED : Status.INFORMATIVE;
+                table.master().dataVersion().hasFallenBelow(master.counter()) ? Status.REGISTERED : Status.INFORMATIVE;
         GroupTopics.Builder builder = new GroupTopics.Builder();
         Iterator<@Nullable TopicQueueEntry> queues = table.queues().iterator();
         boolean changed = false;
@@ -197,9 +198,22 @@ public record RememberedGroup(
         RememberedGroup remaining = withTopics(changed ? builder.build(topics.complete()) : topics);
         Optional<Instant> since = remaining.lacksTopics() ? lackingSince.or(() -> Optional.of(now)) : Optional.empty();
         Comparison next = table.whole() ? Comparison.DONE : Comparison.OPEN;
-        Master known =
-                table.mayBeWhole() && table.complete() ? master.withMissed(Math.max(master.missed(), absent)) : master;
+        Master known = (table.whole() || table.smallTable()) && table.complete()
+                ? master.withMissed(Math.max(master.missed(), absent))
+                : master;
         return new RememberedGroup(cluster, name, remaining.topics, removal, known, lastMemberAt, since, next);
+    }
+
+    /** Returns whether both records are equal and have the same object for their topics. Reads no topics. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isSameAs(RememberedGroup other) {
+        return topics == other.topics && equals(other);
+    }
+
+    /** Returns this record for a master that has just returned. The table of its predecessor is no evidence about it. */
+    RememberedGroup withoutEvidence() {
+        return new RememberedGroup(
+                cluster, name, topics, removal, master.withMissed(0), lastMemberAt, lackingSince, comparison);
     }
 
     RememberedGroup withTopics(GroupTopics other) {
@@ -212,7 +226,7 @@ public record RememberedGroup(
         return new RememberedGroup(cluster, name, topics, removal, master, lastMemberAt, lackingSince, next);
     }
 
-    /** Returns this record after a peer has heard the master, which can then have changed its topics on purpose. */
+    /** Returns this record for a master that has run unheard, and can thus have changed its topics on purpose. */
     RememberedGroup asCopied() {
         if (topics.count(Status.REGISTERED::equals) == 0) {
             return this;

@@ -19,9 +19,7 @@ public record RememberedRow(TopicQueueEntry queues, Status status) {
         /** A master has returned, and its whole table lacks the topic. */
         MISSING,
         /** A master has returned, and has the topic with fewer read queues or another message type. */
-        REDUCED,
-        /** The topic is still in the routes, but an operator has accepted that the master lacks it. */
-        DISMISSED;
+        REDUCED;
 
         public boolean isLacking() {
             return this == MISSING || this == REDUCED;
@@ -29,7 +27,7 @@ public record RememberedRow(TopicQueueEntry queues, Status status) {
 
         /** Returns whether the group must get the topic back. */
         public boolean isExpected() {
-            return this != INFORMATIVE && this != DISMISSED;
+            return this != INFORMATIVE;
         }
     }
 
@@ -62,7 +60,6 @@ public record RememberedRow(TopicQueueEntry queues, Status status) {
         return switch (status) {
             case INFORMATIVE, COPIED -> whole ? Optional.empty() : Optional.of(status);
             case REGISTERED, MISSING, REDUCED -> Optional.of(whole ? Status.MISSING : status);
-            case DISMISSED -> current == null ? Optional.empty() : Optional.of(status);
         };
     }
 

@@ -8,9 +8,7 @@ import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.data.RouteChange.MemberEdit;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.route.RouteInfoManager;
-import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.RemovalReason;
-import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.incident.RememberedGroup.Comparison;
 import io.namesrv.server.route.incident.RememberedGroup.Removal;
 import io.namesrv.server.route.incident.RememberedRow.Status;
@@ -18,23 +16,29 @@ import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Remembers the topics that each group had when its master left, until a master has them again. Lost, missing and
- * reduced topics are all derived from these records; docs/failures.md has the rules. Thread-safe and bounded. Readers
- * take no lock.
+ * reduced topics are all derived from these records; docs/failures.md has the rules. Thread-safe and bounded, and takes no
+ * lock.
+ *
+ * <p>A master that is restored, borrowed or cut off has usually kept running, and counts as having left only if its data
+ * version has fallen. A topic that was created on an acting slave counts like a topic that the master has dropped.
+ *
+ * <p>Some changes cannot be distinguished. A deletion can look like a loss while neither this server nor a namesrv peer hears
+ * the master. If a master loses its store while this server is down, the topics that it had dropped earlier are reported too. A
+ * topic that is deleted at a healthy master while this server is down is no finding, even if a peer has one.
  */
-public final class RememberedTopics implements RouteChangePublisher.Listener {
+public final class RememberedTopics {
 
     /** How long the topics of a group outlast its last member. */
     static final Duration RETENTION = Duration.ofDays(14);
@@ -42,134 +46,157 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
     /** A renewal of {@link RememberedGroup#lastMemberAt} causes a write of the file. */
     private static final Duration RENEWAL_INTERVAL = Duration.ofHours(1);
 
+    /** A topic that is forgotten although its group does not have it again. */
+    record Dropped(String topic, RemovedQueues queues) {}
+
     private final RouteInfoManager routes;
     private final LostBrokers lostBrokers;
     private final Clock clock;
-    private final RememberedTopicsBudget budget;
-    private final Map<String, RememberedGroup> groups = new ConcurrentHashMap<>();
-
-    /** The input of the latest comparison of each group, so that a lasting lack costs nothing. */
-    private final Map<String, List<?>> compared = new HashMap<>();
-
-    private BiConsumer<String, RemovedQueues> onDropped = (_, _) -> {};
-    private Set<String> cutOffGroups = Set.of();
-    private long version;
+    private final RememberedGroups groups;
+    private volatile Set<String> cutOffGroups = Set.of();
 
     RememberedTopics(RouteInfoManager routes, LostBrokers lostBrokers, Clock clock, long bytesMax) {
         this.routes = routes;
         this.lostBrokers = lostBrokers;
         this.clock = clock;
-        this.budget = new RememberedTopicsBudget(bytesMax);
-    }
-
-    /** Sets the receiver of the topics that are forgotten although their group does not have them again. */
-    synchronized void onDropped(BiConsumer<String, RemovedQueues> receiver) {
-        onDropped = receiver;
+        this.groups = new RememberedGroups(bytesMax);
     }
 
     public Optional<RememberedGroup> of(String group) {
-        return Optional.ofNullable(groups.get(group));
+        return groups.of(group);
     }
 
     public List<RememberedGroup> groups() {
-        return List.copyOf(groups.values());
+        return groups.all();
     }
 
-    @Override
-    public void changed(RouteChange change, ChangeOrigin origin) {
-        var removal = new Removal(RemovalReason.ofBroker(change.cause()), origin.peer(), clock.instant());
-        change.earlierTopics().forEach(earlier -> remember(earlier, removal));
+    /** Returns a number that increases whenever a record changes. */
+    long version() {
+        return groups.version();
+    }
+
+    /** Follows a change of the tables. Reads only the groups of that change. */
+    void changed(RouteChange change, String peer, Consumer<Dropped> dropped) {
+        var removal = new Removal(RemovalReason.ofBroker(change.cause()), peer, clock.instant());
+        TopicsMeter meter = new TopicsMeter();
+        change.earlierTopics().forEach(earlier -> remember(earlier, removal, meter));
         for (RouteChange.Edit edit : change.edits()) {
-            if (edit instanceof MemberEdit member && member.after().isPresent()) {
-                follow(member.before(), member.after().get());
+            if (edit instanceof MemberEdit member
+                    && member.after().filter(RememberedTopics::isMaster).isPresent()) {
+                follow(member, !change.earlierTopics().isEmpty(), dropped);
             }
         }
     }
 
-    private synchronized void remember(EarlierTopics earlier, Removal removal) {
+    private void remember(EarlierTopics earlier, Removal removal, TopicsMeter meter) {
         BrokerLiveInfo broker = earlier.broker();
-        RememberedGroup group = of(broker.brokerName())
-                .filter(known -> known.cluster().equals(broker.clusterName()) || isSlaveOf(known, broker))
-                .orElseGet(() -> RememberedGroup.empty(broker.clusterName(), broker.brokerName(), removal));
-        List<String> lostSlaves = lostBrokers.list().stream()
-                .filter(lost -> lost.name().equals(group.name()) && lost.id() != MasterAddress.ID)
+        RememberedGroup blank = RememberedGroup.empty(broker.clusterName(), broker.brokerName(), removal);
+        List<String> lostSlaves = lostBrokers.ofGroup(broker.brokerName()).stream()
+                .filter(lost -> lost.id() != MasterAddress.ID)
                 .map(LostBrokers.LostBroker::address)
                 .toList();
-        RememberedGroup left = group.withSlaves(lostSlaves).afterRemoval(earlier, removal);
-        add(cutOffGroups.contains(group.name()) ? left.asCopied() : left);
+        groups.edit(
+                blank,
+                known -> {
+                    RememberedGroup group = belongsTo(known, broker) ? known : blank;
+                    RememberedGroup left = group.withSlaves(lostSlaves).afterRemoval(earlier, removal);
+                    return cutOffGroups.contains(left.name()) ? left.asCopied() : left;
+                },
+                meter);
     }
 
     /** Sets the groups whose master only the peers hear. Such a master still runs, and can change its topics on purpose. */
-    public synchronized void setCutOffGroups(Set<String> names) {
+    public void setCutOffGroups(Set<String> names) {
         cutOffGroups = Set.copyOf(names);
-        names.forEach(name -> of(name).ifPresent(group -> put(group.asCopied())));
+        names.forEach(name -> groups.edit(name, RememberedGroup::asCopied));
     }
 
     /**
      * Compares immediately, because a topic that is back must not count if the master drops it a moment later. The further
      * parts of a table wait for {@link #update}, because each comparison reads all remaining topics.
+     *
+     * @param replacesMaster whether the same change shows that a master has left
      */
-    private void follow(Optional<BrokerLiveInfo> before, BrokerLiveInfo after) {
-        if (after.broker().isMaster()
-                && of(after.brokerName())
+    private void follow(MemberEdit edit, boolean replacesMaster, Consumer<Dropped> dropped) {
+        BrokerLiveInfo master = edit.after().orElseThrow();
+        boolean wasSlave = edit.before().filter(live -> !isMaster(live)).isPresent();
+        boolean hasReturned = edit.before().isEmpty() || wasSlave || replacesMaster;
+        if (hasReturned
+                || of(master.brokerName())
                         .filter(group -> group.comparison() != Comparison.OPEN)
                         .isPresent()) {
-            boolean wasSlave = before.filter(live -> !live.broker().isMaster()).isPresent();
-            synchronized (this) {
-                of(after.brokerName()).ifPresent(group -> reconcile(group.withMaster(after, wasSlave)));
-            }
+            groups.edit(
+                    master.brokerName(),
+                    group -> (hasReturned ? group.withoutEvidence() : group).withMaster(master, wasSlave));
+            reconcile(master.brokerName(), dropped);
         }
     }
 
-    /** Compares all records with the tables, and returns a number that increases whenever a record changes. */
-    synchronized long update() {
-        groups().forEach(this::reconcile);
-        return version;
+    /** Follows a master that the start has copied from a peer. It has returned while this server was down. */
+    void followCopied(BrokerLiveInfo master) {
+        groups.edit(master.brokerName(), group -> group.withoutEvidence().asCopied());
     }
 
-    private void reconcile(RememberedGroup group) {
+    /** Compares all records with the tables, and ends the expired ones. */
+    void update(Consumer<Dropped> dropped) {
+        groups().forEach(group -> reconcile(group.name(), dropped));
+    }
+
+    private void reconcile(String name, Consumer<Dropped> receiver) {
+        List<Dropped> dropped = new ArrayList<>();
+        groups.edit(name, group -> {
+            dropped.clear();
+            return group.topics().names().isEmpty() ? group : reconciled(group, dropped::add);
+        });
+        dropped.forEach(receiver);
+    }
+
+    private RememberedGroup reconciled(RememberedGroup group, Consumer<Dropped> dropped) {
         Instant now = clock.instant();
         List<BrokerLiveInfo> members = routes.membersOfGroup(group.name());
         if (members.isEmpty()) {
-            if (group.lastMemberAt().plus(RETENTION).isBefore(now)) {
-                remove(group.name());
-            }
-        } else if (members.stream()
-                .anyMatch(live -> !live.clusterName().equals(group.cluster()) && !isSlaveOf(group, live))) {
-            remove(group.name());
-        } else {
-            boolean isDue = Duration.between(group.lastMemberAt(), now).abs().compareTo(RENEWAL_INTERVAL) > 0;
-            put(compareWithMaster(isDue ? group.withMemberAt(now) : group, members, now));
+            return group.lastMemberAt().plus(RETENTION).isBefore(now) ? group.withTopics(GroupTopics.NONE) : group;
+        } else if (!members.stream().allMatch(live -> belongsTo(group, live))) {
+            return group.withTopics(GroupTopics.NONE);
         }
+        boolean isDue = Duration.between(group.lastMemberAt(), now).abs().compareTo(RENEWAL_INTERVAL) > 0;
+        RememberedGroup renewed = isDue ? group.withMemberAt(now) : group;
+        boolean isBorrowed =
+                members.stream().anyMatch(live -> isMaster(live) && live.lease().isBorrowed());
+        return routes.masterTable(group.name(), List.of())
+                .map(state -> comparedWithMaster(renewed, state, now, dropped))
+                .orElseGet(() -> (isBorrowed ? renewed.asCopied() : renewed).withoutMaster());
     }
 
     /** A slave that states another cluster moves its group there while the master is down. */
-    private static boolean isSlaveOf(RememberedGroup group, BrokerLiveInfo member) {
-        return group.master().slaves().contains(member.brokerAddr());
+    private static boolean belongsTo(RememberedGroup group, BrokerLiveInfo member) {
+        return group.cluster().equals(member.clusterName())
+                || group.master().slaves().contains(member.brokerAddr());
     }
 
-    private RememberedGroup compareWithMaster(RememberedGroup group, List<BrokerLiveInfo> members, Instant now) {
-        MasterTable state = routes.masterTable(group.name(), List.of()).orElse(null);
-        if (state == null) {
-            boolean isBorrowed = members.stream()
-                    .anyMatch(live -> live.broker().isMaster() && live.lease().isBorrowed());
-            return (isBorrowed ? group.asCopied() : group).withoutMaster();
-        }
+    private RememberedGroup comparedWithMaster(
+            RememberedGroup group, MasterTable state, Instant now, Consumer<Dropped> dropped) {
         List<?> input = List.of(
                 state.master().connection(),
                 state.whole(),
-                state.mayBeWhole(),
+                state.smallTable(),
                 state.complete(),
                 routes.queueChanges(group.name()));
-        if (input.equals(compared.put(group.name(), input)) && group.comparison() != Comparison.NONE) {
+        if (groups.isCompared(group, input)) {
             return group;
         } else if (startsOver(group)) {
-            return forget(group, _ -> true);
+            dropAll(group, _ -> true, dropped);
+            return group.withTopics(GroupTopics.NONE);
         }
-        return routes.masterTable(group.name(), group.topics().select(_ -> true).toList())
-                .map(table ->
-                        group.comparedWith(table, now, (row, topic) -> onDropped.accept(topic, group.describe(row))))
+        RememberedGroup remaining = routes.masterTable(
+                        group.name(), group.topics().select(_ -> true).toList())
+                .map(table -> group.comparedWith(
+                        table, now, (row, topic) -> dropped.accept(new Dropped(topic, group.describe(row)))))
                 .orElse(group);
+        if (remaining.isSameAs(group)) {
+            groups.markCompared(group, input);
+        }
+        return remaining;
     }
 
     /** Developers delete the store of their only broker on purpose. */
@@ -178,7 +205,7 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
                 || !group.master().slaves().isEmpty()
                 || group.topics().count(status -> status.isExpected() && !status.isLacking()) == 0
                 || routes.sizes().brokers() > 1
-                || lostBrokers.list().stream().anyMatch(lost -> !lost.name().equals(group.name()))) {
+                || groups.size() > 1) {
             return false;
         }
         Map<TopicQueueEntry, List<String>> ofTables = routes.topicsByQueues(group.name());
@@ -188,25 +215,25 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
                 .noneMatch(group.applicationTopicsIn(ofTables));
     }
 
-    private RememberedGroup forget(RememberedGroup group, Predicate<Status> selection) {
-        group.topics().names().forEach((row, names) -> {
-            if (selection.test(row.status())) {
-                names.stream()
-                        .limit(RemovedTopics.ROWS_OF_GROUP_MAX)
-                        .forEach(topic -> onDropped.accept(topic, group.describe(row)));
-            }
-        });
-        return group.withTopics(group.topics().without(selection));
+    private static void dropAll(RememberedGroup group, Predicate<Status> selection, Consumer<Dropped> dropped) {
+        group.topics()
+                .names()
+                .forEach((row, names) -> names.stream()
+                        .limit(selection.test(row.status()) ? RemovedTopics.ROWS_OF_GROUP_MAX : 0)
+                        .forEach(topic -> dropped.accept(new Dropped(topic, group.describe(row)))));
     }
 
-    @Override
-    public synchronized void deletionRequested(
-            String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
-        for (RememberedGroup group : groups()) {
-            group.topics()
-                    .find(topic)
-                    .filter(_ -> clusters.test(group.cluster()))
-                    .ifPresent(row -> put(group.withTopics(group.topics().without(row, topic))));
+    /** Forgets a topic that an operator has deleted in these clusters. Costs one binary search for each row of a group. */
+    void delete(String topic, Predicate<String> clusters) {
+        IdentityHashMap<List<String>, List<String>> shortened = new IdentityHashMap<>();
+        TopicsMeter meter = new TopicsMeter();
+        for (RememberedGroup known : groups()) {
+            if (clusters.test(known.cluster())) {
+                groups.edit(
+                        known.withTopics(GroupTopics.NONE),
+                        group -> group.withTopics(group.topics().without(topic, shortened)),
+                        meter);
+            }
         }
     }
 
@@ -214,95 +241,42 @@ public final class RememberedTopics implements RouteChangePublisher.Listener {
      * Ends the findings about the topics of a group, and returns the topics of applications that are forgotten. While the
      * group has only slaves, the topics of its absent master stay, because that master can return without them.
      */
-    synchronized Set<String> dismiss(String name) {
-        of(name).ifPresent(this::reconcile);
-        List<BrokerLiveInfo> members = routes.membersOfGroup(name);
-        boolean awaitsMaster = !members.isEmpty() && hasOnlySlaves(members);
-        Predicate<Status> ends = status -> status.isLacking() || (!awaitsMaster && status != Status.DISMISSED);
-        var now = new Removal(RemovalReason.NO_LONGER_REGISTERED, "", clock.instant());
-        String cluster = members.isEmpty() ? "" : members.getFirst().clusterName();
-        RememberedGroup group = of(name).orElseGet(() -> RememberedGroup.empty(cluster, name, now));
-        Set<String> forgotten =
-                group.topics().select(ends.and(Status::isExpected)).collect(Collectors.toCollection(HashSet::new));
-
-        GroupTopics retained = forget(group, ends).topics();
-        GroupTopics.Builder remaining = new GroupTopics.Builder();
-        retained.names().forEach((row, names) -> remaining.namesOf(row).addAll(names));
-        dismissMarks(group.withTopics(retained), forgotten, remaining);
-        if (!forgotten.isEmpty() || members.isEmpty()) {
-            add(group.withTopics(remaining.build(!awaitsMaster || retained.complete())));
-        }
-        return forgotten;
+    Set<String> dismiss(String name, Consumer<Dropped> dropped) {
+        reconcile(name, dropped);
+        Predicate<Status> ends = hasOnlySlaves(routes.membersOfGroup(name)) ? Status::isLacking : _ -> true;
+        Optional<RememberedGroup> before =
+                groups.edit(name, group -> group.withTopics(group.topics().without(ends)));
+        before.ifPresent(group -> dropAll(group, ends, dropped));
+        return before.stream()
+                .flatMap(group -> group.topics().select(ends.and(Status::isExpected)))
+                .collect(Collectors.toSet());
     }
 
-    /**
-     * Adds the topics that are in the routes although the master lacks them. Their marks would continue the finding.
-     *
-     * @param forgotten also receives the topics that only a mark has reported
-     */
-    private void dismissMarks(RememberedGroup group, Set<String> forgotten, GroupTopics.Builder remaining) {
-        Map<TopicQueueEntry, List<String>> ofTables = routes.topicsByQueues(group.name());
-        Predicate<String> isOfApplication = group.applicationTopicsIn(ofTables);
-        ofTables.forEach((queues, names) -> {
-            boolean isMarked = queues.omission().isConfirmed() && !queues.restored();
-            List<String> dismissed = names.stream()
-                    .filter(topic -> forgotten.contains(topic)
-                            ? !queues.isRegistered()
-                            : isMarked
-                                    && isOfApplication.test(topic)
-                                    && group.topics().find(topic).isEmpty())
-                    .toList();
-            forgotten.addAll(dismissed);
-            remaining
-                    .namesOf(new RememberedRow(queues.withoutMarks(false), Status.DISMISSED))
-                    .addAll(dismissed);
-        });
+    /** Adds the groups of an earlier run. If the file lacks their topics while a slave runs, they come from the snapshot. */
+    void restore(List<RememberedGroup> stored, Consumer<Dropped> dropped) {
+        TopicsMeter meter = new TopicsMeter();
+        for (RememberedGroup group : stored) {
+            List<BrokerLiveInfo> members = routes.membersOfGroup(group.name());
+            RememberedGroup restored = group.topics().names().isEmpty() && hasOnlySlaves(members)
+                    ? group.afterRemoval(topicsOfSlaves(members), group.removal())
+                    : group;
+            groups.edit(group.withTopics(GroupTopics.NONE), _ -> restored, meter);
+            reconcile(group.name(), dropped); // before peers add members, which would hide its age
+        }
     }
 
-    /** Adds a group of an earlier run. If the file lacks its topics while a slave runs, they come from the snapshot. */
-    synchronized void restore(RememberedGroup group) {
-        List<BrokerLiveInfo> members = routes.membersOfGroup(group.name());
-        if (group.topics().names().isEmpty() && !members.isEmpty() && hasOnlySlaves(members)) {
-            List<String> slaves =
-                    members.stream().map(BrokerLiveInfo::brokerAddr).toList();
-            var earlier = new EarlierTopics(members.getFirst(), slaves, routes.topicsByQueues(group.name()));
-            add(group.afterRemoval(earlier, group.removal()));
-        } else {
-            add(group);
-        }
-        of(group.name()).ifPresent(this::reconcile); // before peers add members, which would hide its age
+    private EarlierTopics topicsOfSlaves(List<BrokerLiveInfo> slaves) {
+        return new EarlierTopics(
+                slaves.getFirst(),
+                slaves.stream().map(BrokerLiveInfo::brokerAddr).toList(),
+                routes.topicsByQueues(slaves.getFirst().brokerName()));
     }
 
     private static boolean hasOnlySlaves(List<BrokerLiveInfo> members) {
-        return members.stream().noneMatch(live -> live.broker().isMaster());
+        return !members.isEmpty() && members.stream().noneMatch(RememberedTopics::isMaster);
     }
 
-    /** Like {@link #put}, for a record that can have grown. */
-    private void add(RememberedGroup group) {
-        put(group);
-        budget.enforce(groups, group.topics());
-        compared.keySet().retainAll(groups.keySet());
-    }
-
-    @SuppressWarnings("ReferenceEquality") // comparing the topics would read them all
-    private void put(RememberedGroup group) {
-        RememberedGroup previous = groups.get(group.name());
-        if (group.topics().names().isEmpty()) {
-            remove(group.name());
-        } else if (previous == null || previous.topics() != group.topics()) {
-            GroupTopics shared =
-                    group.topics().sharingWith(groups.values().stream().map(RememberedGroup::topics));
-            groups.put(group.name(), group.withTopics(shared));
-            compared.remove(group.name());
-            version++;
-        } else if (!previous.equals(group)) {
-            groups.put(group.name(), group);
-            version++;
-        }
-    }
-
-    private void remove(String name) {
-        compared.remove(name);
-        version += groups.remove(name) == null ? 0 : 1;
+    private static boolean isMaster(BrokerLiveInfo live) {
+        return live.broker().isMaster();
     }
 }

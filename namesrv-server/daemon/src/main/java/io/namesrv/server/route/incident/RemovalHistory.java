@@ -1,15 +1,13 @@
 package io.namesrv.server.route.incident;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.data.RouteChange;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.TopicKinds;
 import io.namesrv.server.event.Event;
-import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
-import io.namesrv.server.event.EventType;
-import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.incident.LostBrokers.LostBroker;
-import io.namesrv.server.route.incident.RememberedRow.Status;
+import io.namesrv.server.route.change.ChangeOrigin;
+import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.incident.RemovedTopics.RemovedQueues;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -18,14 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * The brokers and topics that were removed from the route tables. The history is separate from the event log, because
  * the restart of a large cluster can produce more events than the log stores. Thread-safe.
  */
-public final class RemovalHistory {
+public final class RemovalHistory implements RouteChangePublisher.Listener {
     private final RouteInfoManager routes;
     private final EventLog eventLog;
     private final WaitingTime waitingTime;
@@ -76,6 +74,29 @@ public final class RemovalHistory {
         return waitingTime;
     }
 
+    public Dismissals dismissals(RouteChangePublisher publisher) {
+        return new Dismissals(this, routes, publisher, eventLog);
+    }
+
+    /** Must be called before the events of the change are recorded. */
+    @Override
+    public void changed(RouteChange change, ChangeOrigin origin) {
+        topics.changed(change, origin.peer());
+        remembered.changed(change, origin.peer(), topics::add);
+        brokers.changed(change);
+    }
+
+    @Override
+    public void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
+        topics.deletionRequested(topic, clusters, peer, hadRoute);
+        remembered.delete(topic, clusters);
+    }
+
+    /** Returns the topics of applications that are forgotten. */
+    Set<String> forgetTopicsOf(String group) {
+        return remembered.dismiss(group, topics::add);
+    }
+
     /**
      * Continues the history of earlier runs. Call it after the snapshot was loaded, and before the routes of peers are.
      *
@@ -86,103 +107,65 @@ public final class RemovalHistory {
         brokers.restore(events, stored);
         topics.restore(events);
         events.forEach(event -> plannedWork.restore(event.details()));
-        stored.ifPresent(losses -> losses.groups().forEach(remembered::restore));
-        brokers.absentGroups().stream()
+        // Such a master can have returned first, and can have changed its topics on purpose since.
+        List<RememberedGroup> ofFile = stored.stream()
+                .flatMap(losses -> losses.groups().stream())
+                .map(group -> brokers.hasStoppedWithServer(group.name()) ? group.asCopied() : group)
+                .toList();
+        remembered.restore(ofFile, topics::add);
+        List<RememberedGroup> ofEvents = brokers.absentGroups().stream()
                 .filter(group -> remembered.of(group).isEmpty())
-                .forEach(group -> topics.fromEvents(group).ifPresent(remembered::restore));
+                .flatMap(group -> topics.fromEvents(group).stream())
+                .toList();
+        remembered.restore(ofEvents, topics::add);
     }
 
     /** Ends the losses of the brokers that the start has copied from peers, because such a copy is not published. */
     public void followCopiedBrokers() {
-        brokers.followCopied(routes.brokers());
-        remembered.update();
+        brokers.followCopied(routes.brokers()).stream()
+                .filter(live -> live.broker().isMaster())
+                .forEach(remembered::followCopied);
+        update();
     }
 
     /** Returns what the next start needs, with an estimated size of at most {@code bytesMax} for the topics. */
     public StoredLosses toStored(long bytesMax) {
         long lastEvent = eventLog.last();
         List<RememberedGroup> groups = remembered.groups();
-        Set<String> cut = new HashSet<>();
-        StoredTopics storedTopics = StoredTopics.of(groups, bytesMax, cut);
+        StoredTopicsBuilder storedTopics = StoredTopicsBuilder.fit(groups, bytesMax);
         return new StoredLosses(
                 StoredLosses.VERSION,
                 lastEvent,
                 brokers.toStored(),
                 brokers.membersOfLossGroups(),
                 groups.stream()
-                        .map(group -> StoredLosses.Group.of(group, cut.contains(group.name())))
+                        .map(group -> StoredLosses.Group.of(group, storedTopics.isCut(group.name())))
                         .toList(),
-                storedTopics);
+                storedTopics.build());
     }
 
-    /** Forgets what has ended, and returns a value that changes whenever {@link #toStored} does. Reads no topics. */
+    /** Returns a value that changes whenever {@link #toStored} does. Reads no topics. */
     public List<?> storedVersion() {
-        return List.of(remembered.update(), brokers.toStored(), brokers.membersOfLossGroups());
+        return List.of(remembered.version(), brokers.toStored(), brokers.membersOfLossGroups());
     }
 
     /**
-     * Forgets what has ended, and returns a number that increases whenever a result of this history changes, also by the
-     * passing of time.
+     * Compares the remembered topics with the tables, and forgets what has ended. Reads all groups, so it must not run on
+     * a thread that changes routes.
      */
-    public long update() {
-        return brokers.version() + topics.version() + remembered.update();
+    public void update() {
+        remembered.update(topics::add);
     }
 
-    /**
-     * What a dismissal has ended.
-     *
-     * @param brokers the number of lost brokers
-     * @param topics the forgotten topics of applications
-     */
-    public record Dismissed(int brokers, Set<String> topics) {
-        public boolean isEmpty() {
-            return brokers == 0 && topics.isEmpty();
-        }
-    }
-
-    /**
-     * Dismisses lost brokers, and the findings about the topics of their group. The dismissal of a lost master forgets no
-     * topics while the group has a member, and that of one member forgets them only if nothing else remains of the group.
-     *
-     * @param name the name of a group, or {@code NAME/ID} or the address of one lost member
-     * @param by the author
-     */
-    public Dismissed dismiss(String name, String by) {
-        List<LostBroker> dismissed = brokers.dismiss(name, by);
-        Set<String> ended = dismissed.stream().map(LostBroker::name).collect(Collectors.toCollection(TreeSet::new));
-        ended.removeAll(brokers.expectedGroups());
-        ended.removeIf(group -> !routes.membersOfGroup(group).isEmpty());
-        if (dismissed.isEmpty()
-                || routes.membersOfGroup(name).stream()
-                        .anyMatch(live -> live.broker().isMaster())) {
-            ended.add(name);
-        }
-        Set<String> forgotten = new HashSet<>();
-        for (String group : ended) {
-            Set<String> ofGroup = remembered.dismiss(group);
-            if (!ofGroup.isEmpty()) {
-                Phrase text = Phrase.of(
-                        "earlier topics forgotten: {}",
-                        Phrase.join(ofGroup.stream().sorted().toList()));
-                eventLog.record(EventDetails.of(EventType.BROKER_DISMISSED, text)
-                        .group(group)
-                        .by(by));
-            }
-            forgotten.addAll(ofGroup);
-        }
-        return new Dismissed(dismissed.size(), forgotten);
+    /** Returns a number that increases whenever a result of this history changes, also by the passing of time. */
+    public long version() {
+        return brokers.version() + topics.version() + remembered.version();
     }
 
     /** Returns the queues that a topic had on the {@linkplain LostBrokers#groups lost groups}. */
     public List<RemovedQueues> lostQueues(String topic) {
         return rememberedOf(brokers.groups()).stream()
-                .flatMap(
-                        group -> group
-                                .topics()
-                                .find(topic)
-                                .filter(row -> row.status() != Status.DISMISSED)
-                                .map(group::describe)
-                                .stream())
+                .flatMap(group -> group.topics().find(topic).map(group::describe).stream())
                 .toList();
     }
 

@@ -16,10 +16,8 @@ import io.namesrv.server.event.EventDetails;
 import io.namesrv.server.event.EventLog;
 import io.namesrv.server.event.EventType;
 import io.namesrv.server.json.Phrase;
-import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.GroupClusters;
 import io.namesrv.server.route.change.RemovalReason;
-import io.namesrv.server.route.change.RouteChangePublisher;
 import io.namesrv.server.route.incident.RememberedRow.Status;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Remembers the queues that single topics had before they were removed from broker groups, and combines them with the
  * {@link RememberedTopics} to explain a missing route. No finding depends on these rows alone. Thread-safe and bounded.
  */
-public final class RemovedTopics implements RouteChangePublisher.Listener {
+public final class RemovedTopics {
     private static final int ROWS_MAX = 10_000;
 
     /** The rows that one group can add in one step, so that it does not displace all others. */
@@ -90,7 +88,6 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         this.routes = routes;
         this.clock = clock;
         this.remembered = remembered;
-        remembered.onDropped(this::put);
     }
 
     /** Restores the removals that events name, unless a later event shows that the topic or its group has returned. */
@@ -159,8 +156,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         return Objects.requireNonNullElse(text, "");
     }
 
-    @Override
-    public void changed(RouteChange change, ChangeOrigin origin) {
+    void changed(RouteChange change, String peer) {
         GroupClusters clusters = new GroupClusters(change, routes);
         Instant now = clock.instant();
         for (Edit edit : change.edits()) {
@@ -175,7 +171,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
                                     entry.declared(),
                                     entry.attributes(),
                                     RemovalReason.ofTopic(change.cause()),
-                                    origin.peer(),
+                                    peer,
                                     now));
                 }
                 case MappingEdit mapping -> markStatic(mapping.topic());
@@ -194,7 +190,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         change.earlierTopics().stream()
                 .filter(earlier ->
                         clusters.removed().containsKey(earlier.broker().brokerName()))
-                .forEach(earlier -> putDropped(earlier, origin.peer(), now));
+                .forEach(earlier -> putDropped(earlier, peer, now));
         synchronized (this) {
             version++; // any change can bring a topic back
         }
@@ -224,10 +220,9 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
      * Attributes the latest removals of a topic to the operator. With {@code deleteTopicWithBrokerRegistration}, the brokers
      * have removed the topic before the operator's request arrives. A lost group no longer makes the topic unavailable.
      */
-    @Override
-    public void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
-        List<RemovedQueues> deleted = markDeleted(topic, clusters, peer, clock.instant());
-        if (!hadRoute && deleted.isEmpty()) {
+    void deletionRequested(String topic, Predicate<String> clusters, String peer, boolean hadRoute) {
+        List<RemovedQueues> deleted = markDeleted(topic, rememberedRows(topic), clusters, peer, clock.instant());
+        if (!hadRoute && deleted.isEmpty() && !isOnlyInOtherClusters(topic, clusters)) {
             eventLog.record(EventDetails.of(EventType.TOPIC_DELETED, Phrase.of("deleted by an operator, had no route"))
                     .topic(topic)
                     .because(RemovalReason.DELETED.label())
@@ -242,11 +237,16 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         }
     }
 
+    private boolean isOnlyInOtherClusters(String topic, Predicate<String> clusters) {
+        List<RemovedQueues> known = find(topic);
+        return !known.isEmpty() && known.stream().noneMatch(row -> clusters.test(row.cluster()));
+    }
+
     private synchronized List<RemovedQueues> markDeleted(
-            String topic, Predicate<String> clusters, String peer, Instant now) {
+            String topic, List<RemovedQueues> ofGroups, Predicate<String> clusters, String peer, Instant now) {
         Map<String, RemovedQueues> byGroup = new TreeMap<>();
         Map<String, RemovedQueues> known = rows.getOrDefault(topic, Map.of());
-        for (RemovedQueues row : rememberedRows(topic)) {
+        for (RemovedQueues row : ofGroups) {
             RemovedQueues ofRoute = known.get(row.queues().brokerName());
             boolean hasEvent = ofRoute != null
                     && ofRoute.reason() == RemovalReason.DELETED
@@ -258,7 +258,7 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
         known.forEach((group, row) -> {
             boolean isRecent = row.reason() == RemovalReason.NO_LONGER_REGISTERED
                     && row.at().plus(DELETION_TIME).isAfter(now);
-            if (isRecent || (row.reason().isLossOfGroup() && clusters.test(row.cluster()))) {
+            if (clusters.test(row.cluster()) && (isRecent || row.reason().isLossOfGroup())) {
                 byGroup.put(group, row);
             }
         });
@@ -286,6 +286,10 @@ public final class RemovedTopics implements RouteChangePublisher.Listener {
     /** Returns whether a topic is known to have had a static mapping, which its removed queues do not show. */
     public synchronized boolean wasStatic(String topic) {
         return staticTopics.contains(topic);
+    }
+
+    void add(RememberedTopics.Dropped dropped) {
+        put(dropped.topic(), dropped.queues());
     }
 
     private synchronized void put(String topic, RemovedQueues row) {

@@ -3,7 +3,6 @@ package io.namesrv.server.route.incident;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -12,8 +11,8 @@ import java.util.RandomAccess;
 import java.util.stream.IntStream;
 
 /**
- * A sorted list of topic names that mostly consists of ranges of a similar list. The groups of a cluster have nearly the
- * same topics, so each of them needs memory only for its differences. Immutable.
+ * A sorted list of topic names that mostly consists of ranges of a similar list, its <i>base</i>. The groups of a cluster
+ * have nearly the same topics, so each of them needs memory only for its differences. Immutable.
  */
 final class SharedNames extends AbstractList<String> implements RandomAccess {
 
@@ -24,68 +23,127 @@ final class SharedNames extends AbstractList<String> implements RandomAccess {
     /** Shorter lists are not worth sharing. */
     static final int NAMES_MIN = 64;
 
-    /** A range needs as much memory as eight references, so shorter ranges would save too little. */
-    private static final int NAMES_PER_RANGE_MIN = 16;
+    /** A list with more differences should become a base itself, because its successors are more similar to it. */
+    private static final int NAMES_PER_DIFFERENCE_MIN = 16;
 
-    private final List<List<String>> ranges;
+    private final List<String> base;
 
-    /** The index of the first name of each range. */
+    /** The names that the base lacks. */
+    private final List<String> added;
+
+    /** The index of the first name of each range in this list. */
     private final int[] starts;
+
+    /** The index of the first name of each range in {@link #base}, followed by {@link #added}. */
+    private final int[] sources;
 
     private final int size;
 
-    private SharedNames(List<List<String>> ranges, int[] starts, int size) {
-        this.ranges = List.copyOf(ranges);
+    private SharedNames(List<String> base, List<String> added, int[] starts, int[] sources, int size) {
+        this.base = base;
+        this.added = added;
         this.starts = starts;
+        this.sources = sources;
         this.size = size;
     }
 
-    /** Returns a list that is equal to {@code names}, and shares the memory of a known list if one is similar. */
-    static List<String> share(List<String> names, List<List<String>> known) {
-        int differencesMax = names.size() / NAMES_PER_RANGE_MIN;
-        return known.stream()
-                .filter(other -> other.size() == names.size() && other.equals(names))
-                .findFirst()
-                .or(() -> known.stream()
-                        .filter(other -> !(other instanceof SharedNames))
-                        .filter(other -> Math.abs(other.size() - names.size()) <= differencesMax)
-                        .flatMap(other -> inRangesOf(other, names, differencesMax).stream())
-                        .findFirst())
-                .orElse(names);
+    /** Returns the list whose memory these names use: their base, or the list itself if it shares nothing. */
+    static List<String> baseOf(List<String> names) {
+        return names instanceof SharedNames shared ? shared.base : names;
     }
 
-    private static Optional<List<String>> inRangesOf(List<String> base, List<String> names, int rangesMax) {
-        List<List<String>> ranges = new ArrayList<>();
+    /** Returns a list that is equal to {@code names}, and shares the memory of {@code known}; empty unless they are similar. */
+    static Optional<List<String>> share(List<String> names, List<String> known) {
+        if (known.size() == names.size() && known.equals(names)) {
+            return Optional.of(known);
+        }
+        List<String> base = baseOf(known);
+        int differencesMax = names.size() / NAMES_PER_DIFFERENCE_MIN;
+        return Math.abs(base.size() - names.size()) > differencesMax
+                ? Optional.empty()
+                : inRangesOf(base, names, differencesMax);
+    }
+
+    private static Optional<List<String>> inRangesOf(List<String> base, List<String> names, int differencesMax) {
+        List<String> added = new ArrayList<>();
         IntStream.Builder starts = IntStream.builder();
-        for (int start = 0; start < names.size(); start += ranges.getLast().size()) {
-            if (ranges.size() == rangesMax) {
+        IntStream.Builder sources = IntStream.builder();
+        int ranges = 0;
+        int position = 0;
+        int continuation = -1;
+        for (int index = 0; index < names.size(); index++) {
+            String name = names.get(index);
+            position = skipSmaller(base, position, name);
+            boolean isInBase = position < base.size() && base.get(position).equals(name);
+            int source = isInBase ? position++ : base.size() + added.size();
+            if (!isInBase) {
+                added.add(name);
+            }
+            if (source != continuation) {
+                starts.add(index);
+                sources.add(source);
+                ranges++;
+            }
+            if (Math.max(ranges, added.size()) > differencesMax) {
                 return Optional.empty();
             }
-            starts.add(start);
-            ranges.add(firstRange(base, names.subList(start, names.size())));
+            continuation = source + 1;
         }
-        return Optional.of(new SharedNames(ranges, starts.build().toArray(), names.size()));
+        return Optional.of(new SharedNames(
+                base,
+                List.copyOf(added),
+                starts.build().toArray(),
+                sources.build().toArray(),
+                names.size()));
     }
 
-    /** Returns the longest range of {@code base} with which the names begin, or else only the first name. */
-    private static List<String> firstRange(List<String> base, List<String> names) {
-        int start = Collections.binarySearch(base, names.getFirst(), ORDER);
-        if (start < 0) {
-            return List.of(names.getFirst());
+    private static int skipSmaller(List<String> base, int from, String name) {
+        int position = from;
+        while (position < base.size()
+                && !base.get(position).equals(name)
+                && ORDER.compare(base.get(position), name) < 0) {
+            position++;
         }
-        int length = 1;
-        while (length < Math.min(names.size(), base.size() - start)
-                && names.get(length).equals(base.get(start + length))) {
-            length++;
+        return position;
+    }
+
+    /** Returns a list without the name at an index. Splits one range, and copies no names. */
+    static List<String> without(List<String> names, int index) {
+        SharedNames all = names instanceof SharedNames shared
+                ? shared
+                : new SharedNames(names, List.of(), new int[] {0}, new int[] {0}, names.size());
+        IntStream.Builder starts = IntStream.builder();
+        IntStream.Builder sources = IntStream.builder();
+        for (int range = 0; range < all.starts.length; range++) {
+            int start = all.starts[range];
+            int end = range + 1 < all.starts.length ? all.starts[range + 1] : all.size;
+            if (start != index) {
+                starts.add(start > index ? start - 1 : start);
+                sources.add(all.sources[range]);
+            }
+            if (start <= index && index + 1 < end) {
+                starts.add(index);
+                sources.add(all.sources[range] + index + 1 - start);
+            }
         }
-        return base.subList(start, start + length);
+        return new SharedNames(
+                all.base, all.added, starts.build().toArray(), sources.build().toArray(), all.size - 1);
+    }
+
+    List<String> added() {
+        return added;
+    }
+
+    int ranges() {
+        return starts.length;
     }
 
     @Override
     public String get(int index) {
         int found = Arrays.binarySearch(starts, Objects.checkIndex(index, size));
         int range = found >= 0 ? found : -found - 2;
-        return ranges.get(range).get(index - starts[range]);
+        int source = sources[range] + index - starts[range];
+        return source < base.size() ? base.get(source) : added.get(source - base.size());
     }
 
     @Override

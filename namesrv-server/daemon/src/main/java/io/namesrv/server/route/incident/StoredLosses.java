@@ -102,7 +102,18 @@ public record StoredLosses(
             long lastEvent,
             List<Broker> brokers,
             Map<String, List<String>> members,
-            List<RememberedGroup> groups) {}
+            List<RememberedGroup> groups) {
+
+        /** Returns this content after a long time without this server, in which any master can have run. */
+        public Content outdated() {
+            return new Content(
+                    version,
+                    lastEvent,
+                    brokers,
+                    members,
+                    groups.stream().map(RememberedGroup::asCopied).toList());
+        }
+    }
 
     /**
      * Converts the JSON of a file.
@@ -130,10 +141,11 @@ public record StoredLosses(
         Function<String, GroupTopics.Builder> builderOf =
                 name -> builders.computeIfAbsent(name, _ -> new GroupTopics.Builder());
         topics.byQueues()
-                .forEach((queues, names) -> builderOf
-                        .apply(queues.declared().brokerName())
-                        .namesOf(queues.toRow())
-                        .addAll(names));
+                .forEach((queues, names) -> queues.toRow()
+                        .ifPresent(row -> builderOf
+                                .apply(queues.declared().brokerName())
+                                .namesOf(row)
+                                .addAll(names)));
         return groups.stream()
                 .map(group -> group.toRemembered(builderOf.apply(group.name())))
                 .toList();

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +38,11 @@ public final class LossFile implements Runnable, AutoCloseable {
 
     private static final long RETRY_MILLIS = 5_000;
 
-    /** Limits the writes to 6 MB a minute, however often the losses change. */
+    /** Limits the writes to 6 MB a minute, however often the losses change. A crash can lose the changes of one pause. */
     private static final long BYTES_PER_MILLISECOND = 100;
 
     /** A run that is killed earlier may not have had time to write the file. */
     private static final Duration FIRST_WRITE_TIME = Duration.ofSeconds(5);
-
-    /** The releases that neither update nor delete the file, as they name themselves in a snapshot. */
-    private static final Pattern RELEASE_WITHOUT_FILE = Pattern.compile("namesrv ([01]\\.|2\\.0\\.).*");
 
     private final LogRateLimiter warnings = new LogRateLimiter(1, Duration.ofMinutes(10));
     private final Path path;
@@ -78,10 +74,10 @@ public final class LossFile implements Runnable, AutoCloseable {
                 throw new IOException("the file is too large for this heap");
             }
             StoredLosses.Content stored = StoredLosses.read(RecordJson.decode(Files.readAllBytes(path)));
-            if (eventsShowLaterRun(stored, events) || snapshotShowsLaterRun(stored)) {
+            if (eventsShowLaterRun(stored, events)) {
                 throw new IOException("a later run has not maintained the file");
             }
-            return Optional.of(stored);
+            return Optional.of(snapshots.wasOutdated() ? stored.outdated() : stored);
         } catch (IOException | RuntimeException e) {
             log.warn(
                     "cannot read saved losses, counts of topics can be too low file={} reason={}",
@@ -106,30 +102,26 @@ public final class LossFile implements Runnable, AutoCloseable {
         return false;
     }
 
-    /** Sequence numbers begin at the time of a start, so the last one is also a time within the run that wrote the file. */
-    private boolean snapshotShowsLaterRun(StoredLosses.Content stored) {
-        return new SnapshotDirectory(snapshots.directory())
-                .latestHeader()
-                .filter(header -> header.savedAt() > stored.lastEvent())
-                .filter(header -> RELEASE_WITHOUT_FILE.matcher(header.version()).matches())
-                .isPresent();
-    }
-
-    /** Writes or deletes the file if the losses have changed, unless a large write was recent. Call it every second. */
+    /**
+     * Updates the history, and writes or deletes the file if the losses have changed, unless a large write was recent. Call
+     * it every second.
+     */
     @Override
     public synchronized void run() {
-        List<?> version = history.storedVersion();
+        history.update();
         if (clock.millis() - nextWriteMillis >= 0) {
-            save(version);
+            save();
         }
     }
 
     @Override
     public synchronized void close() {
-        save(history.storedVersion());
+        history.update();
+        save();
     }
 
-    private void save(List<?> version) {
+    private void save() {
+        List<?> version = history.storedVersion();
         if (!snapshots.mayWrite() || version.equals(savedVersion)) {
             return;
         }

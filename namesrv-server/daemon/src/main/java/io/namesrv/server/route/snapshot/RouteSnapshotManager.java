@@ -159,6 +159,11 @@ public final class RouteSnapshotManager implements Runnable, AutoCloseable {
         return isUsable() && !ownership.isForeign();
     }
 
+    /** Returns whether {@link #load} has rejected the snapshot because of its age. */
+    boolean wasOutdated() {
+        return loader.isOutdated();
+    }
+
     /** Returns whether this server may replace the files in the directory, after a call of {@link #claim}. */
     boolean mayWrite() {
         return isActive() && serving;

@@ -1,9 +1,7 @@
 package io.namesrv.server.route.snapshot;
 
 import io.namesrv.server.file.AtomicFile;
-import io.namesrv.server.file.AtomicFile.BadContentException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -12,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,9 +22,6 @@ import java.util.regex.Pattern;
 final class SnapshotDirectory {
     private static final Pattern FULL = Pattern.compile("full-(0|[1-9][0-9]{0,17})\\.json");
     private static final Pattern INC = Pattern.compile("inc-(0|[1-9][0-9]{0,17})\\.log");
-
-    /** The suffixes of full snapshots that a crash has interrupted. The second one is that of earlier releases. */
-    private static final List<String> TEMPORARY_SUFFIXES = List.of(AtomicFile.TEMPORARY, ".tmp");
 
     private final Path path;
     private final AtomicFile aliveFile;
@@ -52,21 +46,6 @@ final class SnapshotDirectory {
     /** Returns the sequence numbers of the full snapshots, newest first. */
     List<Long> fulls() throws IOException {
         return numbers(FULL);
-    }
-
-    /** Returns the header of the newest full snapshot; empty if there is none, or if it cannot be read. */
-    Optional<SnapshotFile.Header> latestHeader() {
-        try {
-            List<Long> fulls = fulls();
-            if (fulls.isEmpty()) {
-                return Optional.empty();
-            }
-            try (InputStream input = Files.newInputStream(full(fulls.getFirst()))) {
-                return Optional.of(SnapshotFile.header(input));
-            }
-        } catch (IOException | BadContentException _) {
-            return Optional.empty(); // the loader of the snapshot reports the cause
-        }
     }
 
     /** Returns the highest sequence number in use, or 0. */
@@ -114,10 +93,8 @@ final class SnapshotDirectory {
                 Files.deleteIfExists(inc(number));
             }
         }
-        for (String suffix : TEMPORARY_SUFFIXES) {
-            for (long number : numbers(Pattern.compile(FULL + Pattern.quote(suffix)))) {
-                Files.deleteIfExists(path.resolve(full(number).getFileName() + suffix));
-            }
+        for (long number : numbers(Pattern.compile(FULL + Pattern.quote(AtomicFile.TEMPORARY)))) {
+            Files.deleteIfExists(path.resolve(full(number).getFileName() + AtomicFile.TEMPORARY));
         }
     }
 

@@ -34,6 +34,7 @@ final class SnapshotLoader {
     private final Consumer<SnapshotFinding> findings;
     private final List<Long> newerFormats = new ArrayList<>();
     private long loadedNumber;
+    private boolean outdated;
     private long lastProgressNanos = System.nanoTime();
     private volatile LoadProgress progress = LoadProgress.NONE;
 
@@ -59,6 +60,11 @@ final class SnapshotLoader {
         return loadedNumber;
     }
 
+    /** Returns whether {@link #load} has found the snapshot too old, or from the future. */
+    boolean isOutdated() {
+        return outdated;
+    }
+
     /**
      * Loads the last known routes. Returns an empty value if no snapshot is usable or the snapshot is too old.
      *
@@ -70,7 +76,8 @@ final class SnapshotLoader {
             return Optional.empty();
         }
         findNewerFormats(fulls);
-        if (!isFresh(fulls)) {
+        outdated = !isFresh(fulls);
+        if (outdated) {
             return Optional.empty();
         }
 

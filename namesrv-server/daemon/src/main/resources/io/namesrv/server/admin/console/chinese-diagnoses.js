@@ -553,8 +553,6 @@ export const CHINESE_DIAGNOSES = {
     '消费者无法从该 Master 读取缺少的主题和队列中此前的消息。消息类型与主题不一致时，Proxy 会拒绝该消息。',
   'Clients get no route for {}: the master of {} has just returned, and has not registered it yet.':
     '客户端获取不到 {0} 的路由：{1} 的 Master 刚刚恢复，尚未注册该主题。',
-  'Dismissed topics stay reported while clients query them. They leave the routes of {} when this name server restarts.':
-    '只要仍有客户端查询，被忽略的主题就仍会被报告。本节点重启后，它们会从 {0} 的路由中消失。',
   'No command restores {} of {}: a broker accepts this attribute only for a new topic.':
     '没有命令能恢复 {1} 的 {0}：Broker 只在新建主题时接受该属性。',
   'Sends to {} fail if the broker does not create topics automatically.':
@@ -572,6 +570,8 @@ export const CHINESE_DIAGNOSES = {
     '本节点不知道某些主题的属性（例如消息类型），请用 -a 把它们加到命令中。',
   'This name server waits for {} to register earlier topics again.': '本节点正在等待 {0} 重新注册原有的主题。',
   'earlier topics forgotten: {}': '不再记住原有的主题：{0}',
+  'topics removed from the routes, because the master lacks them: {}': '因 Master 缺少而从路由中移除的主题：{0}',
+  '{}; removed from their routes: {}': '{0}；已从它们的路由中移除：{1}',
   '{} If its store is empty and you want to restore it, stop the writes to this master now, because the restore discards them.':
     '{0}如果它的存储是空的，而你打算恢复存储，请立即停止向该 Master 写入，因为恢复会丢弃这些消息。',
   '{} If its store is empty, start the brokers of this group only as described in docs/operate.md#replace-the-store-of-a-master.':

@@ -62,7 +62,8 @@ class AdminReadOnlyDaemonTest {
                 "changes require the Content-Type application/json");
         assertThat(http.send("POST", path, "Content-Type", json).body())
                 .isEqualToIgnoringNewLines("{\"broker\":\"b1/0\",\"dismissed\":1,\"notLost\":0,"
-                        + "\"forgottenTopics\":{\"total\":2,\"items\":[\"t1\",\"t2\"]}}");
+                        + "\"forgottenTopics\":{\"total\":2,\"items\":[\"t1\",\"t2\"]},"
+                        + "\"removedTopics\":{\"total\":0,\"items\":[]}}");
         assertThat(http.json("/api/v1/brokers").getJSONArray("gone")).isEmpty();
         Http.assertError(http.send("POST", path, "Content-Type", json), 404, "no lost broker matches b1/0");
     }

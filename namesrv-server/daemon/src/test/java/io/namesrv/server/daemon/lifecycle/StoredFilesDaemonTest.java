@@ -194,6 +194,23 @@ final class StoredFilesDaemonTest {
     }
 
     @Test
+    void dismissed_topics_in_a_file_of_3_0_0_are_ignored() throws Exception {
+        Path home = daemon.home().resolve("3.0.0");
+        copyStoredFiles(STORED.resolveSibling("3.0.0"), home);
+        Path losses = home.resolve("routeinfo/losses.json");
+        Files.writeString(losses, Files.readString(losses).replace("\"missing\"", "\"dismissed\""));
+
+        daemon.with(Clock.fixed(Instant.parse("2026-05-01T10:10:00Z"), ZoneOffset.UTC))
+                .with("routeSnapshotDir", home.resolve("routeinfo"))
+                .restart();
+
+        RemovalHistory history = daemon.internals().removals();
+        assertThat(history.remembered().of("b1").orElseThrow().topics().select(Status::isExpected))
+                .containsExactly("bills");
+        assertThat(history.topicsOfAbsentGroups()).contains("refunds");
+    }
+
+    @Test
     void every_key_has_its_time() throws IOException {
         JSONObject stored =
                 JSON.parseObject(read("namesrv/kvConfig.json.times")).getJSONObject("keys");

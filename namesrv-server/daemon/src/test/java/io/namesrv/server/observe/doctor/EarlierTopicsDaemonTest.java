@@ -15,7 +15,6 @@ import io.namesrv.server.support.TestBroker.Topic;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -43,7 +42,7 @@ class EarlierTopicsDaemonTest {
     @RegisterExtension
     final RestartableServer peer = new RestartableServer();
 
-    private static TestBroker store(long counter, List<String> topics) {
+    static TestBroker store(long counter, List<String> topics) {
         return store(
                 counter,
                 topics.stream().map(topic -> new Topic(topic).queues(8)).toArray(Topic[]::new));
@@ -58,18 +57,10 @@ class EarlierTopicsDaemonTest {
                 .topics(Stream.concat(builtIn, Stream.of(topics)).toArray(Topic[]::new));
     }
 
-    /** Lets the brokers register for longer than the waiting time and than any round. */
-    private void settle(TestBroker... brokers) throws IOException {
-        for (int period = 0; period < 3; period++) {
-            server.register(brokers);
-            server.advance(30_000);
-        }
-    }
-
     private void loseStoreBesideSlave() throws IOException {
         server.register(master, slave);
         server.disconnect(master);
-        settle(store(1), slave);
+        server.settle(store(1), slave);
     }
 
     private List<String> commands() throws Exception {
@@ -104,7 +95,7 @@ class EarlierTopicsDaemonTest {
         server.register(master, follower.id(1), third);
         server.disconnect(master);
 
-        settle(follower, third);
+        server.settle(follower, third);
 
         assertThat(server.firstSteps("topic_unavailable"))
                 .singleElement()
@@ -121,7 +112,7 @@ class EarlierTopicsDaemonTest {
                 store(400, kept).id(1).addr(SLAVE));
         server.unregister(master);
 
-        settle(store(399, kept), store(400, kept).id(1).addr(SLAVE));
+        server.settle(store(399, kept), store(400, kept).id(1).addr(SLAVE));
         server.unregister(slave);
 
         assertThat(server.problems()).noneMatch(problem -> problem.contains("The master of b1"));
@@ -134,14 +125,14 @@ class EarlierTopicsDaemonTest {
         TestBroker target = broker(2, "orders");
         TestBroker moved = store(401, List.of("payments"));
         server.register(master, target);
-        settle(moved, target);
+        server.settle(moved, target);
         assertThat(server.problems()).anyMatch(problem -> problem.contains("still in its routes"));
 
         if (restart) {
             server.restart();
         }
         server.unregister(moved);
-        settle(moved, target);
+        server.settle(moved, target);
 
         assertThat(server.problems()).isEmpty();
         server.unregister(moved);
@@ -197,11 +188,11 @@ class EarlierTopicsDaemonTest {
     void topic_that_was_deleted_while_the_server_was_down_is_no_finding_after_an_eviction() throws Exception {
         server.register(master, neighbour);
         server.restart();
-        settle(neighbour);
-        settle(neighbour);
+        server.settle(neighbour);
+        server.settle(neighbour);
         assertThat(server.report()).containsEntry("unavailableTopics", 3);
 
-        settle(store(401, List.of("orders")), neighbour);
+        server.settle(store(401, List.of("orders")), neighbour);
 
         assertThat(server.problems()).isEmpty();
     }
@@ -218,11 +209,11 @@ class EarlierTopicsDaemonTest {
         server.register(store(400, FIFO), neighbour);
         server.register(readOnly(store(401, FIFO)));
         server.unregister(master);
-        settle(readOnly(store(402, FIFO)), neighbour);
+        server.settle(readOnly(store(402, FIFO)), neighbour);
         assertThat(commands()).noneMatch(command -> command.contains("updateTopic"));
 
         server.unregister(master);
-        settle(store(403, FIFO), neighbour);
+        server.settle(store(403, FIFO), neighbour);
 
         assertThat(server.problems()).isEmpty();
     }
@@ -233,7 +224,7 @@ class EarlierTopicsDaemonTest {
         server.register(readOnly(store(401, FIFO)));
         server.unregister(master);
 
-        settle(store(2, new Topic("orders")), neighbour);
+        server.settle(store(2, new Topic("orders")), neighbour);
 
         assertThat(commands())
                 .containsExactly(
@@ -247,10 +238,10 @@ class EarlierTopicsDaemonTest {
         Topic untyped = new Topic("orders").queues(8);
         server.register(store(400, FIFO), neighbour);
         server.unregister(master);
-        settle(readOnly(store(2, untyped)), neighbour);
+        server.settle(readOnly(store(2, untyped)), neighbour);
         server.unregister(master);
 
-        settle(store(3, untyped), neighbour);
+        server.settle(store(3, untyped), neighbour);
 
         assertThat(commands())
                 .containsExactly("mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -a '+message.type=FIFO' -b " + MASTER);
@@ -264,7 +255,7 @@ class EarlierTopicsDaemonTest {
         server.register(master, slave);
         server.disconnect(master);
 
-        settle(elected, slave);
+        server.settle(elected, slave);
 
         assertThat(server.firstSteps("topic_unavailable"))
                 .singleElement()
@@ -277,10 +268,10 @@ class EarlierTopicsDaemonTest {
     void only_broker_starts_over_although_its_predecessor_has_crashed() throws Exception {
         server.register(master);
         server.disconnect(master);
-        settle(store(3, List.of("bills", "orders")));
+        server.settle(store(3, List.of("bills", "orders")));
         server.unregister(master);
 
-        settle(store(1).dataVersion(new DataVersion(0, 1_700_002_000_000L, 1)));
+        server.settle(store(1).dataVersion(new DataVersion(0, 1_700_002_000_000L, 1)));
 
         assertThat(server.problems()).isEmpty();
     }
@@ -293,7 +284,7 @@ class EarlierTopicsDaemonTest {
         server.disconnect(master);
         server.register(store(1));
 
-        settle(store(3, List.of("bills", "orders")), slave);
+        server.settle(store(3, List.of("bills", "orders")), slave);
 
         assertThat(server.firstSteps("topic_unavailable"))
                 .singleElement()
@@ -312,7 +303,7 @@ class EarlierTopicsDaemonTest {
         server.register(empty);
         assertThat(server.explain("orders").getFirst()).startsWith("Sends to orders may fail");
 
-        settle(empty, passive);
+        server.settle(empty, passive);
         assertThat(server.http.json("/api/v1/brokers").getList("items", JSONObject.class))
                 .extracting(member -> member.getString("sendState"))
                 .containsOnly("lacking");
@@ -328,7 +319,7 @@ class EarlierTopicsDaemonTest {
         TestBroker passive = slave.with("enableActingMaster", false);
         server.register(master.with("enableActingMaster", false), passive);
         server.disconnect(master);
-        settle(store(1).with("enableActingMaster", false), passive);
+        server.settle(store(1).with("enableActingMaster", false), passive);
 
         server.daemon.request(Request.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
 
@@ -344,7 +335,7 @@ class EarlierTopicsDaemonTest {
         server.register(master, neighbour);
         server.unregister(master);
 
-        settle(store(1), neighbour, third);
+        server.settle(store(1), neighbour, third);
 
         assertThat(server.commands("broker_without_topics")).isEmpty();
     }
@@ -369,7 +360,7 @@ class EarlierTopicsDaemonTest {
         server.unregister(slave);
         server.unregister(master);
 
-        settle(store(1));
+        server.settle(store(1));
 
         assertThat(commands()).isEqualTo(commandsFor(TOPICS));
         assertThat(server.firstSteps("broker_lost"))
@@ -385,7 +376,7 @@ class EarlierTopicsDaemonTest {
         server.daemon.with("topicsPerBrokerMax", 4);
         server.restart();
 
-        settle(master);
+        server.settle(master);
 
         assertThat(server.awaited()).isEmpty();
         assertThat(server.problems()).singleElement().asString().contains("topics_skipped");
@@ -397,7 +388,7 @@ class EarlierTopicsDaemonTest {
         server.disconnect(master);
         server.unregister(slave);
 
-        settle(store(900), store(900).id(1).addr(SLAVE));
+        server.settle(store(900), store(900).id(1).addr(SLAVE));
 
         assertThat(commands()).isEqualTo(commandsFor(TOPICS));
     }
@@ -406,7 +397,7 @@ class EarlierTopicsDaemonTest {
     void master_that_is_replaced_before_its_connection_closes_is_compared() throws Exception {
         server.register(master);
 
-        settle(store(1, new Topic("orders")).addr("10.9.0.2:10911"));
+        server.settle(store(1, new Topic("orders")).addr("10.9.0.2:10911"));
 
         assertThat(commands())
                 .hasSize(5)
@@ -424,10 +415,10 @@ class EarlierTopicsDaemonTest {
         } else {
             assertThat(server.dismiss(end)).containsEntry("dismissed", 1);
         }
-        settle(slave);
+        server.settle(slave);
 
-        settle(store(1), slave);
-        settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), slave);
+        server.settle(store(1), slave);
+        server.settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), slave);
 
         assertThat(commands()).isEqualTo(commandsForReduced(TOPICS));
     }
@@ -437,7 +428,7 @@ class EarlierTopicsDaemonTest {
         server.register(master);
         server.unregister(master);
 
-        settle(store(300, new Topic("bills").queues(8), new Topic("orders"), new Topic("payments").queues(8)));
+        server.settle(store(300, new Topic("bills").queues(8), new Topic("orders"), new Topic("payments").queues(8)));
 
         assertThat(commands()).isEqualTo(commandsForReduced(List.of("orders")));
         assertThat(server.firstSteps("master_lacks_topics"))
@@ -455,7 +446,7 @@ class EarlierTopicsDaemonTest {
 
         for (int start = 0; start < 3; start++) {
             server.restart();
-            settle(oldSlave);
+            server.settle(oldSlave);
             assertThat(server.report()).containsEntry("unavailableTopics", 3);
         }
     }
@@ -482,7 +473,7 @@ class EarlierTopicsDaemonTest {
     void master_without_a_slave_gets_no_advice_about_one() throws Exception {
         server.register(master);
         server.disconnect(master);
-        settle(store(1));
+        server.settle(store(1));
 
         assertThat(String.join(" ", server.scriptWarnings("topic_unavailable")))
                 .contains(
@@ -501,7 +492,7 @@ class EarlierTopicsDaemonTest {
                 .first()
                 .asString()
                 .contains("not yet confirmed");
-        settle(store(1), slave);
+        server.settle(store(1), slave);
         assertThat(server.scriptWarnings("topic_unavailable")).noneMatch(line -> line.contains("not yet confirmed"));
     }
 
@@ -512,7 +503,7 @@ class EarlierTopicsDaemonTest {
         server.restart();
         server.advance(evicted ? 130_000 : 0);
 
-        settle(store(1));
+        server.settle(store(1));
 
         assertThat(server.problems()).isEmpty();
     }
@@ -524,34 +515,28 @@ class EarlierTopicsDaemonTest {
         server.register(store(1));
         server.unregister(master);
 
-        settle(store(1));
+        server.settle(store(1));
 
         assertThat(commands()).isEqualTo(commandsFor(TOPICS));
     }
 
     // ---- outdated files
 
-    @ParameterizedTest
-    @ValueSource(strings = {"events", "snapshot"})
-    void file_that_a_later_run_has_not_maintained_is_ignored(String evidence) throws Exception {
+    @Test
+    void file_that_a_later_run_has_not_maintained_is_ignored() throws Exception {
         server.register(master, neighbour);
         server.disconnect(master);
-        settle(store(401, List.of("orders", "payments")), neighbour);
+        server.settle(store(401, List.of("orders", "payments")), neighbour);
         server.stop();
         byte[] outdated = Files.readAllBytes(server.lossFile());
         server.start();
         delete("bills");
-        settle(store(401, List.of("orders", "payments")), neighbour);
+        server.settle(store(401, List.of("orders", "payments")), neighbour);
         server.stop();
         Files.write(server.lossFile(), outdated);
 
-        if (evidence.equals("events")) {
-            server.start();
-        } else {
-            attributeSnapshotsTo("2.0.0");
-            server.startWithoutEvents();
-        }
-        settle(store(401, List.of("orders", "payments")), neighbour);
+        server.start();
+        server.settle(store(401, List.of("orders", "payments")), neighbour);
 
         assertThat(server.problems()).isEmpty();
     }
@@ -567,19 +552,9 @@ class EarlierTopicsDaemonTest {
         server.daemon.with("bootstrapPeers", peer.daemon.address());
         server.start();
 
-        settle(later, neighbour);
+        server.settle(later, neighbour);
 
         assertThat(commands()).isEmpty();
-    }
-
-    private void attributeSnapshotsTo(String release) throws IOException {
-        try (var snapshots = Files.newDirectoryStream(server.lossFile().getParent(), "full-*.json")) {
-            for (Path snapshot : snapshots) {
-                Files.writeString(
-                        snapshot,
-                        Files.readString(snapshot).replaceFirst("namesrv \\d\\.\\d\\.\\d", "namesrv " + release));
-            }
-        }
     }
 
     @Test
@@ -589,7 +564,7 @@ class EarlierTopicsDaemonTest {
         server.passDays(2);
         server.start();
 
-        settle(store(7, List.of("others")).cluster("c2").addr("10.7.0.2:10911"), neighbour);
+        server.settle(store(7, List.of("others")).cluster("c2").addr("10.7.0.2:10911"), neighbour);
 
         assertThat(server.problems()).isEmpty();
     }
@@ -599,9 +574,9 @@ class EarlierTopicsDaemonTest {
         TestBroker sloppy = slave.cluster("c1 ");
         server.register(master, sloppy);
         server.disconnect(master);
-        settle(sloppy);
+        server.settle(sloppy);
 
-        settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), sloppy);
+        server.settle(store(4, TOPICS.stream().map(Topic::new).toArray(Topic[]::new)), sloppy);
 
         assertThat(commands()).isEqualTo(commandsForReduced(TOPICS));
     }
@@ -662,13 +637,13 @@ class EarlierTopicsDaemonTest {
                 .containsEntry("forgottenTopics", Map.of("total", 3, "items", TOPICS));
         assertThat(server.problems()).isEmpty();
         server.restart();
-        settle(slave, store(1));
+        server.settle(store(1).id(1).addr(SLAVE), store(1));
         assertThat(server.problems()).isEmpty();
         assertThat(server.dismiss("b1")).containsKey("error");
     }
 
     @Test
-    void dismissed_topic_stays_reported_while_a_client_queries_it() throws Exception {
+    void dismissed_topic_is_reported_as_missing_while_a_client_queries_it() throws Exception {
         loseStoreBesideSlave();
         server.dismiss("b1");
 
@@ -680,7 +655,7 @@ class EarlierTopicsDaemonTest {
                 server.daemon.internals().usage().tick();
             }
 
-            assertThat(commands()).isEqualTo(commandsFor(List.of("orders")));
+            assertThat(server.commands("topic_missing")).isEqualTo(commandsFor(List.of("orders")));
         }
     }
 
@@ -698,7 +673,7 @@ class EarlierTopicsDaemonTest {
             server.start();
         }
         server.disconnect(master);
-        settle(store(1), neighbour);
+        server.settle(store(1), neighbour);
         if (restart.equals("after")) {
             server.restart();
         }
@@ -720,7 +695,7 @@ class EarlierTopicsDaemonTest {
                 normal.attributes("message.type=NORMAL", false)));
         server.disconnect(master);
 
-        settle(store(2, new Topic("orders").queues(16), normal));
+        server.settle(store(2, new Topic("orders").queues(16), normal));
 
         assertThat(server.problems())
                 .containsExactly(
@@ -740,7 +715,7 @@ class EarlierTopicsDaemonTest {
         server.register(store(400, FIFO.attributes("", true)), broker(2, "orders"));
         server.disconnect(master);
 
-        settle(store(1), broker(2, "orders"));
+        server.settle(store(1), broker(2, "orders"));
 
         assertThat(commands())
                 .containsExactly(
@@ -768,7 +743,7 @@ class EarlierTopicsDaemonTest {
         server.daemon.request(withUnknown.register().body(withUnknown.body().replace("a b", tooLong)));
         server.daemon.request(withUnknown.unregister());
 
-        settle(store(2, new Topic("orders").queues(8)));
+        server.settle(store(2, new Topic("orders").queues(8)));
 
         assertThat(commands()).isEqualTo(commandsFor(List.of("bills")));
         assertThat(server.scriptWarnings("topic_unavailable"))

@@ -150,9 +150,14 @@ final class EarlierTopicsPropertyTest {
 
     /** A snapshot does not show which of its topics a master had dropped, so they count as lost with its store. */
     private boolean hasStaleRoutes(StoreWorld group, Member master) {
+        return !master.store.keySet().containsAll(routedTopics(group));
+    }
+
+    private List<String> routedTopics(StoreWorld group) {
         return TOPICS.stream()
-                .anyMatch(topic -> !master.store.containsKey(topic)
-                        && server.daemon.routes().queuesOf(topic, group.name).isPresent());
+                .filter(topic ->
+                        server.daemon.routes().queuesOf(topic, group.name).isPresent())
+                .toList();
     }
 
     private void atMaster(StoreWorld group, Consumer<Map<String, Topic>> edit) throws IOException {
@@ -243,6 +248,10 @@ final class EarlierTopicsPropertyTest {
             assertThat(forgotten).as("after %s", history).containsAll(group.owed.keySet());
             group.forget(forgotten);
             assertThat(reportedTopics(group)).as("after %s", history).isEmpty();
+            group.master()
+                    .ifPresent(master -> assertThat(routedTopics(group))
+                            .as("routes of %s after %s", group.name, history)
+                            .containsExactlyInAnyOrderElementsOf(master.store.keySet()));
         } else {
             assertThat(forgotten)
                     .as("after %s", history)

@@ -290,7 +290,7 @@ class LostStoreDaemonTest {
 
         assertThat(server.daemon
                         .internals()
-                        .removals()
+                        .dismissals()
                         .dismiss("b1", "operator")
                         .topics())
                 .containsExactlyInAnyOrderElementsOf(TOPICS);

@@ -199,7 +199,7 @@ class RememberedLossesDaemonTest {
 
         switch (reason) {
             case "registration" -> server.register(master);
-            case "dismissal" -> server.daemon.internals().removals().dismiss("b1", "operator");
+            case "dismissal" -> server.daemon.internals().dismissals().dismiss("b1", "operator");
             default -> server.advance(24 * 3600_000L);
         }
 

@@ -114,6 +114,14 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
         }
     }
 
+    /** Lets the brokers register for longer than the waiting time and than any round. */
+    void settle(TestBroker... brokers) throws IOException {
+        for (int period = 0; period < 3; period++) {
+            register(brokers);
+            advance(30_000);
+        }
+    }
+
     /** Returns whether a broker has registered since the start, and has not left. */
     boolean hears(TestBroker broker) {
         return connections.containsKey(keyOf(broker));

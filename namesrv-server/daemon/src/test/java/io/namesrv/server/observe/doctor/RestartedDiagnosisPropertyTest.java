@@ -131,7 +131,7 @@ final class RestartedDiagnosisPropertyTest {
         int dice = random.nextInt(100);
         if (!member.running && dice < 10) {
             history.add("dismiss " + member);
-            servers.forEach(server -> server.daemon.internals().removals().dismiss(member.address, "operator"));
+            servers.forEach(server -> server.daemon.internals().dismissals().dismiss(member.address, "operator"));
         } else if (!member.running && dice < 20) {
             member.retired = true;
             Member successor = addGroup(random, false);

@@ -21,6 +21,7 @@ import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.testing.TestRoutes;
 import io.namesrv.server.event.Event;
 import io.namesrv.server.event.EventLog;
+import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.route.change.ChangeOrigin;
 import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.change.RouteEventRecorder;
@@ -30,6 +31,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -66,8 +68,14 @@ class RemovalHistoryTest {
     }
 
     private RouteChange registration(String group, long id, int port, String... topics) {
-        List<TopicConfig> configs =
-                Stream.of(topics).map(name -> new TopicConfig(name, 4, 8, 6, 0)).toList();
+        return registration(
+                group,
+                id,
+                port,
+                Stream.of(topics).map(name -> new TopicConfig(name, 4, 8, 6, 0)).toList());
+    }
+
+    private RouteChange registration(String group, long id, int port, List<TopicConfig> configs) {
         Broker broker = new Broker("c", group, id, "h:" + port, "", ActingMasterSupport.UNSPECIFIED, "", 120_000);
         TopicTable table = new TopicTable(new DataVersion(0, 0, 1), 9, configs, Set.of(), List.of());
         Registration registration = new Registration(broker, table, FilterServers.NONE);
@@ -84,8 +92,7 @@ class RemovalHistoryTest {
     }
 
     private void publish(RouteChange change) {
-        history.topics().changed(change, new ChangeOrigin("alice"));
-        history.remembered().changed(change, new ChangeOrigin("alice"));
+        history.changed(change, new ChangeOrigin("alice"));
         new RouteEventRecorder(events, routes, history.plannedWork(), () -> 0)
                 .changed(change, new ChangeOrigin("alice"));
     }
@@ -102,17 +109,17 @@ class RemovalHistoryTest {
     void broker_is_lost_for_a_day() {
         register("a", 0, 1, "t");
         kill(1);
-        long version = history.update();
+        long version = history.version();
 
         assertThat(history.brokers().list())
                 .containsExactly(
                         new LostBroker("c", "a", 0, "h:1", "", RemovalReason.CONNECTION_CLOSED, now, now, false));
         assertThat(topicsOfLostGroups()).containsExactly("t");
-        assertThat(history.update()).isEqualTo(version);
+        assertThat(history.version()).isEqualTo(version);
 
         now = now.plus(Duration.ofDays(1));
 
-        assertThat(history.update()).isGreaterThan(version);
+        assertThat(history.version()).isGreaterThan(version);
         assertThat(lost()).isEmpty();
         assertThat(topicsOfLostGroups()).isEmpty();
     }
@@ -239,6 +246,46 @@ class RemovalHistoryTest {
 
     private static String[] names(String prefix, int count) {
         return IntStream.range(0, count).mapToObj(i -> prefix + i).toArray(String[]::new);
+    }
+
+    @Test
+    void file_omits_attributes_before_topics() {
+        history = new RemovalHistory(routes, events, clock, () -> now.toEpochMilli(), 12 << 20);
+        List<TopicConfig> topics = IntStream.range(0, 240)
+                .mapToObj(i ->
+                        new TopicConfig("t" + i, 4, 8, 6, 0, TopicAttributes.of(Map.of("reserve.time", "" + i % 60))))
+                .toList();
+        for (int port = 1; port <= 200; port++) {
+            publish(registration("g" + port, 0, port, topics));
+            kill(port);
+        }
+
+        byte[] file = RecordJson.encode(history.toStored(2 << 20));
+
+        assertThat(file.length).isLessThan((2 << 20) + 200 * 1024);
+        List<RememberedGroup> groups =
+                StoredLosses.read(RecordJson.decode(file)).groups();
+        assertThat(groups).hasSize(200).allSatisfy(group -> {
+            assertThat(group.topics().count(_ -> true)).isEqualTo(240);
+            assertThat(group.topics().complete()).isTrue();
+        });
+        assertThat(groups)
+                .filteredOn(group -> group.topics().names().size() == 60)
+                .as("groups with their attributes")
+                .hasSizeBetween(100, 199);
+    }
+
+    @Test
+    void file_that_is_too_small_for_all_groups_has_some_of_them_whole() {
+        history = new RemovalHistory(routes, events, clock, () -> now.toEpochMilli(), 12 << 20);
+        for (int port = 1; port <= 100; port++) {
+            register("g" + port, 0, port, names("of-" + port + "-", 5));
+            kill(port);
+        }
+
+        StoredLosses file = history.toStored(14_000);
+
+        assertThat(file.groups()).filteredOn(StoredLosses.Group::complete).hasSizeBetween(45, 55);
     }
 
     @Test

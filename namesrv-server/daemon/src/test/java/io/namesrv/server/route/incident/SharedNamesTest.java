@@ -33,7 +33,7 @@ class SharedNamesTest {
         for (int group = 0; group < 50; group++) {
             List<String> own = names(IntStream.concat(
                     IntStream.range(0, 1000).filter(_ -> random.nextInt(100) > 0), IntStream.of(2000 + group)));
-            known.add(SharedNames.share(own, known));
+            known.add(SharedNames.share(own, known.getLast()).orElseThrow());
 
             assertThat(known.getLast()).isEqualTo(own);
             assertThat(known.getLast().stream().filter(not(ofFirstGroup::contains)))
@@ -46,15 +46,31 @@ class SharedNamesTest {
     void equal_list_is_reused() {
         List<String> known = names(IntStream.range(0, 100));
 
-        assertThat(SharedNames.share(names(IntStream.range(0, 100)), List.of(known)))
-                .isSameAs(known);
+        assertThat(SharedNames.share(names(IntStream.range(0, 100)), known)).containsSame(known);
     }
 
     @Test
     void dissimilar_list_retains_no_names_of_other_groups() {
         List<String> own = names(IntStream.range(0, 100));
 
-        assertThat(SharedNames.share(own, List.of(names(IntStream.range(0, 200)))))
-                .isSameAs(own);
+        assertThat(SharedNames.share(own, names(IntStream.range(0, 200)))).isEmpty();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void deletions_give_the_same_names_as_in_a_plain_list_and_copy_none(int seed) {
+        Random random = new Random(seed);
+        List<String> base = names(IntStream.range(0, 200));
+        List<String> expected = new ArrayList<>(names(IntStream.range(seed, 200 + seed)));
+        List<String> shared = SharedNames.share(List.copyOf(expected), base).orElseThrow();
+
+        while (!expected.isEmpty()) {
+            int index = random.nextInt(expected.size());
+            expected.remove(index);
+            shared = SharedNames.without(shared, index);
+
+            assertThat(shared).isEqualTo(expected);
+            assertThat(SharedNames.baseOf(shared)).isSameAs(base);
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.namesrv.server.json.TruncatedNames;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Parameters;
 
@@ -47,7 +48,9 @@ public final class DismissCommand extends AdminCommand {
             if (!dismissals.isEmpty()) {
                 terminal().error("the others are dismissed");
                 dismissals.stream()
-                        .filter(dismissal -> dismissal.forgottenTopics().total() > 0)
+                        .filter(dismissal -> dismissal.forgottenTopics().total()
+                                        + dismissal.removedTopics().total()
+                                > 0)
                         .forEach(dismissal -> terminal().error(describe(dismissal)));
             }
             return ExitCode.FAILURE;
@@ -56,17 +59,20 @@ public final class DismissCommand extends AdminCommand {
                 dismissals.stream().map(Dismissal::broker).collect(Collectors.joining(",")),
                 dismissals.stream().mapToInt(Dismissal::dismissed).sum(),
                 dismissals.stream().mapToInt(Dismissal::notLost).sum(),
-                new TruncatedNames(
-                        dismissals.stream()
-                                .mapToLong(
-                                        dismissal -> dismissal.forgottenTopics().total())
-                                .sum(),
-                        dismissals.stream()
-                                .flatMap(dismissal -> dismissal.forgottenTopics().items().stream())
-                                .distinct()
-                                .sorted()
-                                .toList())));
+                join(dismissals, Dismissal::forgottenTopics),
+                join(dismissals, Dismissal::removedTopics)));
         return ExitCode.SUCCESS;
+    }
+
+    private static TruncatedNames join(List<Dismissal> dismissals, Function<Dismissal, TruncatedNames> topics) {
+        List<TruncatedNames> all = dismissals.stream().map(topics).toList();
+        return new TruncatedNames(
+                all.stream().mapToLong(TruncatedNames::total).sum(),
+                all.stream()
+                        .flatMap(names -> names.items().stream())
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     private void print(Dismissal dismissal) {
@@ -84,8 +90,12 @@ public final class DismissCommand extends AdminCommand {
         if (lost > 0) {
             parts.add(Plurals.count(lost, "lost broker") + " dismissed");
         }
-        if (topics.total() > 0) {
+        TruncatedNames removed = dismissal.removedTopics();
+        if (topics.total() > 0 && !topics.equals(removed)) {
             parts.add(Plurals.count(topics.total(), "earlier topic") + " forgotten: " + topics.examples());
+        }
+        if (removed.total() > 0) {
+            parts.add(Plurals.count(removed.total(), "topic") + " removed from its routes: " + removed.examples());
         }
         return dismissal.broker() + ": " + String.join(", ", parts);
     }

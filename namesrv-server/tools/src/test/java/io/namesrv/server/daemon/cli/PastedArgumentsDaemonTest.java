@@ -76,7 +76,8 @@ class PastedArgumentsDaemonTest {
                 .isEqualTo("a,b: 2 lost brokers dismissed, 4 earlier topics forgotten: t0a, t0b, t1a, t1b\n");
         assertThat(run("dismiss c,d e --json").out())
                 .isEqualTo("{\"broker\":\"c,d,e\",\"dismissed\":2,\"notLost\":0,"
-                        + "\"forgottenTopics\":{\"total\":4,\"items\":[\"t3a\",\"t3b\",\"t4a\",\"t4b\"]}}\n");
+                        + "\"forgottenTopics\":{\"total\":4,\"items\":[\"t3a\",\"t3b\",\"t4a\",\"t4b\"]},"
+                        + "\"removedTopics\":{\"total\":0,\"items\":[]}}\n");
         CliInvocation.Result partial = run("dismiss x a,b");
 
         assertThat(partial.exitCode()).isEqualTo(1);

@@ -24,6 +24,7 @@ import io.namesrv.server.request.access.Lockout;
 import io.namesrv.server.route.change.RemovalReason;
 import io.namesrv.server.route.incident.LostBrokers;
 import io.namesrv.server.route.incident.LostBrokers.LostBroker;
+import io.namesrv.server.route.incident.PlannedWork;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -195,8 +195,9 @@ public final class OutageFinder {
         }
         intervals.observe(brokers);
         brokers.forEach(broker -> observe(broker, waits, now).ifPresent(all::add));
-        Predicate<String> isOutOfService = sources.removals().plannedWork().groupsOutOfService(false);
-        all.replaceAll(own -> isOutOfService.test(own.broker().brokerName()) ? own.asOutOfService() : own);
+        PlannedWork plannedWork = sources.removals().plannedWork();
+        all.replaceAll(
+                own -> plannedWork.isOutOfService(own.broker().brokerName(), false) ? own.asOutOfService() : own);
         losses.confirmed().forEach(lost -> all.add(observationOf(lost, Optional.empty())));
         losses.awaited().forEach(lost -> all.add(observationOf(lost, Optional.of(Evidence.AWAITED))));
         losses.beforeStart().forEach(lost -> all.add(observationOf(lost, Optional.of(Evidence.BEFORE_START))));
