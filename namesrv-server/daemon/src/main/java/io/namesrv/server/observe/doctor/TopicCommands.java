@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -120,7 +119,7 @@ final class TopicCommands {
                 Math.max(had.writeQueueNums(), current.declared().writeQueueNums()),
                 earlier.permInDoubt() ? current.declared().perm() : had.perm(),
                 had.topicSysFlag());
-        SortedMap<String, String> changed = earlier.attributes().values();
+        Map<String, String> changed = earlier.attributes().values();
         if (!current.attributes().hasLostTypeOf(earlier.attributes())
                 && current.attributes().known()) {
             changed.remove(TopicAttributes.MESSAGE_TYPE);
@@ -144,7 +143,7 @@ final class TopicCommands {
     /** @param current the queues that the master has; empty if it lacks the topic */
     private Repair update(Target wanted, Optional<QueueData> current) {
         List<Repair> parts = new ArrayList<>();
-        SortedMap<String, String> accepted = new TreeMap<>();
+        Map<String, String> accepted = new TreeMap<>();
         for (Map.Entry<String, String> attribute : wanted.attributes().entrySet()) {
             String key = attribute.getKey();
             if (releases.accepts(wanted.group(), key, attribute.getValue())) {
@@ -248,7 +247,7 @@ final class TopicCommands {
     }
 
     private static Map<String, String> changeable(Map<String, String> attributes) {
-        SortedMap<String, String> changeable = new TreeMap<>(attributes);
+        Map<String, String> changeable = new TreeMap<>(attributes);
         FIXED_AT_CREATION.forEach(changeable::remove);
         return changeable;
     }
