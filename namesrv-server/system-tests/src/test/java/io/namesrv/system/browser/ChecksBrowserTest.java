@@ -42,7 +42,7 @@ class ChecksBrowserTest {
 
     @Test
     void commands_of_several_findings_share_one_wait() throws Exception {
-        daemon.register(master(), numbered(2).topics(new Topic("TBW102")));
+        daemon.register(master(), numbered(2).topics(new Topic("c1"), new Topic("TBW102")));
 
         browser.open("#/check/topic_on_one_broker");
         browser.awaitText("sleep 120");

@@ -62,11 +62,12 @@ final class TopicRepairsFieldTest {
 
     @Test
     void script_for_a_topic_on_one_broker_makes_no_consumer_skip_a_message() throws Exception {
-        start(Clusters.NEWEST, a, b);
+        // setConsumeMode fails at a broker that lacks the topic. Only the consumer that lets brokers rebalance uses POP.
+        String mode = "defaultMessageRequestMode";
+        start(Clusters.NEWEST, a.with(mode, "POP"), b.with(mode, "POP"));
         List<String> topics = List.of(REPAIRED, CONTROL);
         for (String topic : topics) {
             Clusters.updateTopic(a, topic, QUEUES, 6);
-            run("mqadmin setConsumeMode -c " + Clusters.CLUSTER + " -t " + topic + " -g " + POP + " -m POP");
         }
         OffsetClients clients = new OffsetClients(peers, processes, topics);
         clients.start(PRODUCER);
