@@ -12,18 +12,21 @@ import org.jspecify.annotations.Nullable;
  * Reuses the arrays of large request bodies. G1 allocates such arrays outside the young generation, where they cause
  * additional collections (8 pauses in 10 s of identical registrations, and none with the pool). Idle arrays are only
  * weakly referenced. Thread-safe.
+ *
+ * <p>The inbound quota already limits the bodies themselves. The pool therefore limits only the <em>spare</em> bytes, by
+ * which its acquired arrays are longer than their bodies.
  */
 public final class BodyPool {
     /** Array sizes are multiples of this number, so that an array still fits after a broker has added topics. */
     private static final int SIZE_STEP = 64 << 10;
 
-    private final long bytesMax;
+    private final long spareBytesMax;
     private final Deque<WeakReference<byte[]>> idle = new ArrayDeque<>();
-    private long acquiredBytes;
+    private long spareBytes;
 
-    /** Creates a pool whose acquired and idle arrays together have at most {@code bytesMax} bytes. */
-    public BodyPool(long bytesMax) {
-        this.bytesMax = bytesMax;
+    /** Creates a pool whose acquired arrays together have at most this number of spare bytes. */
+    public BodyPool(long spareBytesMax) {
+        this.spareBytesMax = spareBytesMax;
     }
 
     /**
@@ -39,26 +42,26 @@ public final class BodyPool {
         return pooled == null ? request.withBody(array) : request.withBody(new PooledBody(array, length));
     }
 
-    /** Reuses an idle array if one is large enough. Drops all idle arrays before it allocates a new one. */
+    /** Reuses an idle array if one has a suitable size. Drops all idle arrays before it allocates a new one. */
     private synchronized byte @Nullable [] acquire(int length) {
         while (!idle.isEmpty()) {
             byte[] array = idle.pop().get();
-            if (array != null && array.length >= length) {
-                acquiredBytes += array.length;
+            if (array != null && array.length >= length && tryReserve(array.length - length)) {
                 return array;
             }
         }
         long size = (length / SIZE_STEP + 1L) * SIZE_STEP;
-        if (acquiredBytes + size > bytesMax) {
-            return null;
-        }
-        byte[] array = new byte[Math.toIntExact(size)];
-        acquiredBytes += size;
-        return array;
+        return tryReserve(size - length) ? new byte[Math.toIntExact(size)] : null;
     }
 
-    private synchronized void recycle(byte[] array) {
-        acquiredBytes -= array.length;
+    private boolean tryReserve(long bytes) {
+        boolean fits = bytes <= spareBytesMax - spareBytes;
+        spareBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    private synchronized void recycle(byte[] array, int bodyLength) {
+        spareBytes -= array.length - bodyLength;
         idle.push(new WeakReference<>(array));
     }
 
@@ -84,7 +87,7 @@ public final class BodyPool {
 
         synchronized void release() {
             if (array != null) {
-                recycle(array);
+                recycle(array, length);
                 array = null;
             }
         }

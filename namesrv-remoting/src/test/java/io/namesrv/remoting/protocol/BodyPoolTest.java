@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class BodyPoolTest {
     private static final RemotingCommand HEADER = RemotingCommand.request(103, Map.of());
 
-    private final BodyPool pool = new BodyPool(128 << 10);
+    private BodyPool pool = new BodyPool(128 << 10);
 
     private RemotingCommand request(int length) {
         return pool.attachBody(HEADER, length, array -> Arrays.fill(array, 0, length, (byte) length));
@@ -50,6 +50,7 @@ class BodyPoolTest {
 
     @Test
     void exhausted_pool_allocates_exact_arrays_until_a_body_is_released() {
+        pool = new BodyPool(80 << 10);
         RemotingCommand first = request(1);
         assertThat(array(request(100_000))).hasSize(100_000);
 
@@ -57,6 +58,29 @@ class BodyPoolTest {
 
         assertThat(array(request(100_000))).hasSize(128 << 10);
         assertThat(array(request(1))).containsExactly(1);
+    }
+
+    @Test
+    void bodies_that_are_larger_than_the_limit_reuse_their_arrays() {
+        RemotingCommand first = request(1_000_000);
+        RemotingCommand second = request(1_000_000);
+        byte[] firstArray = array(first);
+        byte[] secondArray = array(second);
+
+        first.releaseBody();
+        second.releaseBody();
+
+        assertThat(array(request(1_000_100))).isSameAs(secondArray);
+        assertThat(array(request(1_000_100))).isSameAs(firstArray);
+    }
+
+    @Test
+    void small_body_does_not_get_an_array_with_more_spare_bytes_than_the_limit() {
+        RemotingCommand large = request(1_000_000);
+        byte[] largeArray = array(large);
+        large.releaseBody();
+
+        assertThat(array(request(100_000))).hasSize(128 << 10).isNotSameAs(largeArray);
     }
 
     @Test

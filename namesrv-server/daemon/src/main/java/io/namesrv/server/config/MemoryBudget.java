@@ -149,7 +149,7 @@ public final class MemoryBudget {
         return Math.min(32 << 20, heapMax / 32);
     }
 
-    /** Returns the maximum size of the pool for registration bodies in bytes: 16 MiB, or 1/64 of a small heap. */
+    /** Returns the spare bytes that the pool for registration bodies can have: 16 MiB, or 1/64 of a small heap. */
     public static long bodyPoolMax(long heapMax) {
         return Math.min(16 << 20, heapMax / 64);
     }
