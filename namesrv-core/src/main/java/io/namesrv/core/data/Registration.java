@@ -66,16 +66,25 @@ public record Registration(Broker broker, TopicTable table, FilterServers filter
     public record TopicTable(
             DataVersion dataVersion,
             int size,
-            List<TopicConfig> topics,
+            TopicConfigList topics,
             Set<String> skipped,
             List<TopicQueueMappingInfo> mappings) {
         /** The table of a registration without a body. */
         public static final TopicTable NONE = new TopicTable(DataVersion.NONE, 0, List.of(), Set.of(), List.of());
 
         public TopicTable {
-            topics = List.copyOf(topics);
             skipped = Set.copyOf(skipped);
             mappings = List.copyOf(mappings);
+        }
+
+        /** Creates a table with a copy of the topics. */
+        public TopicTable(
+                DataVersion dataVersion,
+                int size,
+                List<TopicConfig> topics,
+                Set<String> skipped,
+                List<TopicQueueMappingInfo> mappings) {
+            this(dataVersion, size, TopicConfigList.copyOf(topics), skipped, mappings);
         }
 
         /** Returns the summary of this table for logs. */

@@ -11,6 +11,7 @@ import io.namesrv.core.data.RouteChange.Cause;
 import io.namesrv.core.data.RouteSnapshot;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteSnapshot.Topic;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,7 +21,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,7 +212,7 @@ final class BorrowOperation {
         }
         // The limits of the tables are less strict for a topic that had a route before than for a new topic. At
         // startup, the less strict limits apply to all loaded topics.
-        IntPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
+        LongPredicate hadRoute = peer == null ? hash -> true : tables.removed.topicsOf(brokerName);
         for (Topic topic : topics) {
             for (TopicQueueEntry queue : topic.queues()) {
                 if (queue.brokerName().equals(brokerName) && !topic.topic().isEmpty()) {
@@ -225,7 +226,7 @@ final class BorrowOperation {
                 .forEach(transaction::putMapping);
     }
 
-    private void writeQueue(String topic, TopicQueueEntry offered, boolean replaceOverrides, IntPredicate hadRoute) {
+    private void writeQueue(String topic, TopicQueueEntry offered, boolean replaceOverrides, LongPredicate hadRoute) {
         TopicEntry entry = tables.topicQueueTable.get(topic);
         TopicQueueEntry current = entry == null ? null : entry.find(offered.brokerName());
         TopicQueueEntry queue = offered.withOverride(
@@ -242,7 +243,7 @@ final class BorrowOperation {
             }
             return;
         }
-        int hash = TopicHashSet.hash(topic);
+        long hash = TopicNameHash.of(topic);
         if (admit(
                 hadRoute.test(hash)
                         ? tables.quota.checkReturningQueues(topic, queue)

@@ -130,26 +130,27 @@ final class BrokerTopics {
 
     /**
      * Finds the queues of one broker in topic entries. Tries the position of the previous result first, because
-     * most topics are on the same brokers and share their queue entries.
+     * most topics are on the same brokers.
      */
     static final class Finder {
         private final String brokerName;
         private int index;
-        private @Nullable TopicQueueEntry previous;
 
         Finder(String brokerName) {
             this.brokerName = brokerName;
         }
 
-        @SuppressWarnings("ReferenceEquality") // queue entries are shared
         @Nullable
         TopicQueueEntry in(TopicEntry entry) {
             List<TopicQueueEntry> queues = entry.queues();
-            if (index < 0 || index >= queues.size() || queues.get(index) != previous) {
-                index = QueueListCache.indexOf(queues, brokerName);
-                previous = index < 0 ? null : queues.get(index);
+            if (index >= 0 && index < queues.size()) {
+                TopicQueueEntry candidate = queues.get(index);
+                if (candidate.brokerName().equals(brokerName)) {
+                    return candidate;
+                }
             }
-            return previous;
+            index = QueueListCache.indexOf(queues, brokerName);
+            return index < 0 ? null : queues.get(index);
         }
     }
 }

@@ -10,26 +10,28 @@ import io.namesrv.core.data.RegistrationConflict.Kind;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicConfigList;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the topics and mappings of one registration that differ from the tables. Most registrations change only a few
  * topics, even if the broker has tens of thousands of topics. {@link #compare} finds them under the read lock, which
- * shortens the time under the write lock to about a fifth.
+ * shortens the time under the write lock. It identifies topics by the hashes of their names, so an unchanged topic
+ * needs neither a string nor a comparison of names. Topics are always written by name.
  *
  * <p>Topics and mappings that would exceed a limit are skipped, see {@link RouteTableQuota}.
  */
@@ -53,8 +55,7 @@ final class RegistrationTopicWriter {
     private final RouteTables tables;
     private final RouteTableQuota quota;
     private final Registration registration;
-    private final List<TopicConfig> topics;
-    private final int[] hashes;
+    private final TopicConfigList topics;
     private final String brokerName;
     private final BrokerTopics.Finder finder;
 
@@ -80,7 +81,6 @@ final class RegistrationTopicWriter {
 
     private Optional<SkippedTopics> skipped = Optional.empty();
 
-    /** Calculates the hashes of all topic names, which needs no lock. */
     RegistrationTopicWriter(RouteTables tables, Registration registration) {
         this.tables = tables;
         this.quota = tables.quota;
@@ -88,18 +88,11 @@ final class RegistrationTopicWriter {
         this.brokerName = registration.broker().brokerName();
         this.finder = new BrokerTopics.Finder(brokerName);
         this.topics = registration.table().topics();
+        boolean lacksWrite = !topics.anyHasPermission(PermName.WRITE);
         this.isReadOnlyActingSlave = !registration.broker().isMaster()
                 && registration.broker().actingMaster() == ActingMasterSupport.ENABLED
-                && lacksPermission(PermName.WRITE);
-        this.mayHideAttributes = lacksPermission(PermName.WRITE) || lacksPermission(PermName.READ);
-        this.hashes = new int[topics.size()];
-        for (int i = 0; i < hashes.length; i++) {
-            hashes[i] = TopicHashSet.hash(topics.get(i).topicName());
-        }
-    }
-
-    private boolean lacksPermission(int permission) {
-        return topics.stream().noneMatch(topic -> (topic.perm() & permission) != 0);
+                && lacksWrite;
+        this.mayHideAttributes = lacksWrite || !topics.anyHasPermission(PermName.READ);
     }
 
     /** Finds the topics that differ from the tables. Without a comparison, {@link #write} checks every topic. */
@@ -118,21 +111,31 @@ final class RegistrationTopicWriter {
             return;
         }
         comparedChanges = group.changes();
-        for (int i = 0; i < hashes.length; i++) {
-            TopicEntry entry = group.entries().get(topics.get(i).topicName(), hashes[i]);
-            TopicQueueEntry current = entry == null ? null : finder.in(entry);
-            if (current != null) {
-                counts.add(current);
-            }
-            if (current == null
-                    || !current.isRegistered()
-                    || current.permInDoubt()
-                    || current.permOverride() != PermOverride.NONE
-                    || !topics.get(i).matches(current.declared())
-                    || !attributesOf(topics.get(i), current.attributes()).equals(current.attributes())) {
-                different.set(hashes[i] & FILTER_MASK);
-            }
+        // The index of all topics is more likely to be in the processor's cache than that of one group.
+        @Nullable TopicEntry[] entries = tables.topicQueueTable.getAll(topics);
+        for (int i = 0; i < entries.length; i++) {
+            compareTopic(i, entries[i]);
         }
+    }
+
+    private void compareTopic(int index, @Nullable TopicEntry entry) {
+        TopicQueueEntry current = entry == null ? null : finder.in(entry);
+        if (current != null) {
+            counts.add(current);
+        }
+        TopicConfig topic = topics.settings(index);
+        if (current == null
+                || !current.isRegistered()
+                || current.permInDoubt()
+                || current.permOverride() != PermOverride.NONE
+                || !topic.matches(current.declared())
+                || !Objects.equals(attributesOf(topic, current.attributes()), current.attributes())) {
+            different.set(filterBit(index));
+        }
+    }
+
+    private int filterBit(int index) {
+        return (int) topics.hash(index) & FILTER_MASK;
     }
 
     /** Returns whether the topics of the broker are unchanged since the comparison. */
@@ -151,9 +154,9 @@ final class RegistrationTopicWriter {
 
     /** Returns whether the registration contains a topic. */
     boolean contains(String topic) {
-        int hash = TopicHashSet.hash(topic);
-        for (int i = 0; i < hashes.length; i++) {
-            if (hashes[i] == hash && topics.get(i).topicName().equals(topic)) {
+        long hash = TopicNameHash.of(topic);
+        for (int i = 0; i < topics.size(); i++) {
+            if (topics.hash(i) == hash) {
                 return true;
             }
         }
@@ -162,9 +165,10 @@ final class RegistrationTopicWriter {
 
     /** Removes the topics that the registration contains from a set. */
     void removeFrom(TopicHashSet entries) {
-        for (int i = 0; i < hashes.length; i++) {
-            Optional.ofNullable(entries.get(topics.get(i).topicName(), hashes[i]))
-                    .ifPresent(entries::remove);
+        for (TopicEntry entry : entries.getAll(topics)) {
+            if (entry != null) {
+                entries.remove(entry);
+            }
         }
         registration
                 .table()
@@ -178,11 +182,9 @@ final class RegistrationTopicWriter {
         if (current == null) {
             return List.of();
         }
-        Set<String> registered = new HashSet<>(registration.table().skipped());
-        topics.forEach(topic -> registered.add(topic.topicName()));
-        return current.entries().stream()
-                .filter(entry -> !registered.contains(entry.topic()))
-                .toList();
+        TopicHashSet missing = current.entries().copy();
+        removeFrom(missing);
+        return List.copyOf(missing);
     }
 
     /**
@@ -221,13 +223,13 @@ final class RegistrationTopicWriter {
         BrokerTopics current = tables.topicQueueTable.topicsOf(brokerName);
         boolean compared = isComparedWith(current);
         ownTopics = current;
-        IntPredicate hadRoute = nearLimit ? tables.removed.topicsOf(brokerName) : hash -> true;
+        LongPredicate hadRoute = nearLimit ? tables.removed.topicsOf(brokerName) : hash -> true;
         IntStream.Builder returning = IntStream.builder();
         IntStream.Builder unknown = IntStream.builder();
-        for (int index = 0; index < hashes.length; index++) {
-            boolean isDifferent = !compared || different.get(hashes[index] & FILTER_MASK);
+        for (int index = 0; index < topics.size(); index++) {
+            boolean isDifferent = !compared || different.get(filterBit(index));
             if (isDifferent && !updateIfPresent(transaction, index, existing) && existing != Existing.CONFIRM_ONLY) {
-                (hadRoute.test(hashes[index]) ? returning : unknown).add(index);
+                (hadRoute.test(topics.hash(index)) ? returning : unknown).add(index);
             }
         }
         returning.build().forEach(index -> add(transaction, index, quota::checkReturningQueues));
@@ -236,10 +238,7 @@ final class RegistrationTopicWriter {
             Optional<LimitExceeded> full = quota.checkGroupTopics(brokerName, 1);
             if (full.isPresent() && !updateIfPresent(transaction, newTopics[position], Existing.UPDATE)) {
                 // Skip all remaining topics together. Checking each one could hold the write lock for a long time.
-                skip(
-                        full.get(),
-                        newTopics.length - position,
-                        topics.get(newTopics[position]).topicName());
+                skip(full.get(), newTopics.length - position, topics.name(newTopics[position]));
                 return;
             }
             add(
@@ -256,10 +255,10 @@ final class RegistrationTopicWriter {
         if (updateIfPresent(transaction, index, Existing.UPDATE)) {
             return; // the name occurs twice
         }
-        String topic = topics.get(index).topicName();
-        TopicQueueEntry queue = entryOf(topics.get(index), PermOverride.NONE, TopicAttributes.UNKNOWN);
+        String topic = topics.name(index);
+        TopicQueueEntry queue = entryOf(topics.settings(index), PermOverride.NONE, TopicAttributes.UNKNOWN);
         if (!nearLimit || admit(topic, limit.apply(topic, queue))) {
-            transaction.addQueue(topic, hashes[index], queue);
+            transaction.addQueue(topic, topics.hash(index), queue);
         }
     }
 
@@ -268,8 +267,8 @@ final class RegistrationTopicWriter {
         if (ownTopics == null) {
             ownTopics = tables.topicQueueTable.topicsOf(brokerName);
         }
-        TopicConfig topic = topics.get(index);
-        TopicEntry entry = ownTopics == null ? null : ownTopics.entries().get(topic.topicName(), hashes[index]);
+        TopicConfig topic = topics.settings(index);
+        TopicEntry entry = ownTopics == null ? null : ownTopics.entries().get(topics.name(index), topics.hash(index));
         TopicQueueEntry current = entry == null ? null : finder.in(entry);
         if (entry == null || current == null) {
             return false;
@@ -281,7 +280,7 @@ final class RegistrationTopicWriter {
             TopicQueueEntry changed = registration.broker().isMaster()
                     ? entryOf(topic, kept.permOverride(), kept.attributes())
                     : kept.confirmedBySlave(queuesOfSlave(topic, current), kept.permInDoubt() && isReadOnlyActingSlave);
-            if (!nearLimit || admit(topic.topicName(), quota.checkChangedQueues(changed))) {
+            if (!nearLimit || admit(entry.topic(), quota.checkChangedQueues(changed))) {
                 transaction.putQueue(entry, current, changed);
                 return true;
             }

@@ -6,6 +6,7 @@ import io.namesrv.core.data.BrokerOffer;
 import io.namesrv.core.data.Lease;
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.RouteSnapshot.Member;
+import io.namesrv.core.data.TopicNameHash;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 
 /**
  * Remembers the brokers that were removed and have not returned. The oldest records are forgotten first. The records
@@ -52,7 +53,7 @@ final class RemovedBrokers {
     private final Map<BrokerKey, Removal> brokers = new LinkedHashMap<>();
 
     /**
-     * group → the {@linkplain TopicHashSet#hash hashes} of its topics. An entry stays after the group returns, because
+     * group → the low bits of its topics' {@link TopicNameHash}. An entry stays after the group returns, because
      * a broker can send its topics in several registrations.
      */
     private final Map<String, int[]> hashesByGroup = new LinkedHashMap<>();
@@ -132,7 +133,7 @@ final class RemovedBrokers {
         int[] hashes = new int[topics.size()];
         int count = 0;
         for (TopicEntry entry : topics) {
-            hashes[count++] = entry.hash();
+            hashes[count++] = (int) entry.hash();
         }
         if (bytesOf(hashes) > maxBytes) {
             return;
@@ -147,10 +148,10 @@ final class RemovedBrokers {
     }
 
     /** Returns a predicate that matches the hashes of the topics that the group had when it was removed. */
-    IntPredicate topicsOf(String brokerName) {
+    LongPredicate topicsOf(String brokerName) {
         int[] hashes = hashesByGroup.getOrDefault(brokerName, new int[0]);
         Arrays.sort(hashes);
-        return hash -> Arrays.binarySearch(hashes, hash) >= 0;
+        return hash -> Arrays.binarySearch(hashes, (int) hash) >= 0;
     }
 
     private static long bytesOf(int[] hashes) {

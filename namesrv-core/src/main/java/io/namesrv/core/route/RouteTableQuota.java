@@ -13,7 +13,7 @@ import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.RouteSnapshot.Member;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.TopicAttributes;
-import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicConfigList;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueEntry.PermOverride;
 import io.namesrv.core.data.TopicQueueMappingInfo;
@@ -177,11 +177,9 @@ final class RouteTableQuota {
     }
 
     /** Returns whether these topics stay within the limits even if all of them are new. */
-    boolean fitsIfAllIsNew(String brokerName, List<TopicConfig> topics) {
-        long bytes = (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE) * topics.size();
-        for (TopicConfig topic : topics) {
-            bytes += RouteTableSizeEstimator.ofTopic(topic.topicName());
-        }
+    boolean fitsIfAllIsNew(String brokerName, TopicConfigList topics) {
+        long bytes = RouteTableSizeEstimator.ofTopics(topics)
+                + (RouteTableSizeEstimator.QUEUE + RouteTableSizeEstimator.DIFFERENT_QUEUE) * topics.size();
         return checkTopics(topics.size()).isEmpty()
                 && checkGroupTopics(brokerName, topics.size()).isEmpty()
                 && checkBytes(bytes).isEmpty();

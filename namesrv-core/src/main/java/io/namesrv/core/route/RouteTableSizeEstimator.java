@@ -2,6 +2,7 @@ package io.namesrv.core.route;
 
 import io.namesrv.core.data.Registration.Broker;
 import io.namesrv.core.data.TopicAttributes;
+import io.namesrv.core.data.TopicConfigList;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
  * upper bounds, so that the tables stay below their memory limit. For example, they count a separate queue list for
  * each topic, although topics can share lists.
  */
-final class RouteTableSizeEstimator {
+public final class RouteTableSizeEstimator {
     /** The bytes of a queue entry in the queue list of its topic, in the topic index of its broker, and in a copy of that. */
     static final long QUEUE = 28;
 
@@ -33,13 +34,18 @@ final class RouteTableSizeEstimator {
         return TOPIC + characters(topic);
     }
 
+    /** Returns the size of topics without their queues. */
+    static long ofTopics(TopicConfigList topics) {
+        return TOPIC * topics.size() + 2 * topics.nameCharacters();
+    }
+
     /** Returns the size of a queue entry that no other topic of its broker has. */
     static long of(TopicQueueEntry queue) {
         return Math.max(DIFFERENT_QUEUE, ofAttributes(queue));
     }
 
     /** Returns the size of a queue entry if it has attributes, otherwise 0. Without them, it might be shared. */
-    static long ofAttributes(TopicQueueEntry queue) {
+    public static long ofAttributes(TopicQueueEntry queue) {
         TopicAttributes attributes = queue.attributes();
         return (attributes.order() || !attributes.text().isEmpty())
                 ? DIFFERENT_QUEUE + ATTRIBUTES + TEXT + characters(attributes.text())

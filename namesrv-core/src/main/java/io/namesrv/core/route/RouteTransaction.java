@@ -19,6 +19,7 @@ import io.namesrv.core.data.RouteChange.QueueEdit;
 import io.namesrv.core.data.RouteChange.QueuesAddition;
 import io.namesrv.core.data.RouteChange.WritePermEdit;
 import io.namesrv.core.data.RouteChange.WriteStopEdit;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicQueueMappingInfo;
 import java.util.ArrayList;
@@ -359,9 +360,9 @@ final class RouteTransaction {
      * Adds the queues of a topic on a registered broker. The topic must not have queues on that broker yet. Adds the
      * topic if necessary.
      *
-     * @param hash the {@linkplain TopicHashSet#hash hash} of the topic's name
+     * @param hash the {@link TopicNameHash} of the topic's name
      */
-    void addQueue(String topic, int hash, TopicQueueEntry queue) {
+    void addQueue(String topic, long hash, TopicQueueEntry queue) {
         if (!queue.brokerName().equals(lastChangedGroup) || !(edits.getLast() instanceof QueuesAddition)) {
             addedTopics = new ArrayList<>();
             addedQueues = new ArrayList<>();

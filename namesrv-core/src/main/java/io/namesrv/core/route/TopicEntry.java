@@ -1,5 +1,6 @@
 package io.namesrv.core.route;
 
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import io.namesrv.core.data.TopicState;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicEntry {
     private final String topic;
-    private final int hash;
+    private final long hash;
     private volatile List<TopicQueueEntry> queues = List.of();
     private volatile long version;
 
@@ -19,9 +20,9 @@ final class TopicEntry {
      * Creates an entry without queues.
      *
      * @param topic the name of the topic; all indexes share this String instance
-     * @param hash the {@linkplain TopicHashSet#hash hash} of the name
+     * @param hash the {@link TopicNameHash} of the name
      */
-    TopicEntry(String topic, int hash) {
+    TopicEntry(String topic, long hash) {
         this.topic = topic;
         this.hash = hash;
     }
@@ -30,11 +31,11 @@ final class TopicEntry {
         return topic;
     }
 
-    int hash() {
+    long hash() {
         return hash;
     }
 
-    boolean matches(String name, int hashOfName) {
+    boolean matches(String name, long hashOfName) {
         return hash == hashOfName && topic.equals(name);
     }
 

@@ -1,9 +1,11 @@
 package io.namesrv.core.route;
 
+import io.namesrv.core.data.TopicConfigList;
+import io.namesrv.core.data.TopicNameHash;
 import java.util.AbstractCollection;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,63 +20,55 @@ import org.jspecify.annotations.Nullable;
 final class TopicHashSet extends AbstractCollection<TopicEntry> {
     private static final int MIN_CAPACITY = 8;
 
-    /** A random value that differs in each process. It prevents a client from constructing names with equal hashes. */
-    private static final long SEED = ThreadLocalRandom.current().nextLong();
-
-    private static final long FACTOR = ThreadLocalRandom.current().nextLong() | 1;
-
     private @Nullable TopicEntry[] slots = new @Nullable TopicEntry[MIN_CAPACITY];
     private int size;
 
-    /**
-     * Returns the hash of a topic name. {@link String#hashCode} is not used, because anybody can construct names with
-     * equal hash codes.
-     */
-    static int hash(String name) {
-        long hash = SEED ^ name.length();
-        int index = 0;
-        for (; index + 4 <= name.length(); index += 4) {
-            hash = mix64(hash
-                    ^ (name.charAt(index)
-                            | (long) name.charAt(index + 1) << 16
-                            | (long) name.charAt(index + 2) << 32
-                            | (long) name.charAt(index + 3) << 48));
-        }
-        long remainder = 0;
-        for (; index < name.length(); index++) {
-            remainder = remainder << 16 | name.charAt(index);
-        }
-        hash = mix64(hash ^ remainder);
-        return (int) (hash ^ (hash >>> 32));
-    }
-
-    /**
-     * Multiplies the value by a random factor and combines both halves of the 128-bit product, so that each bit of the
-     * result depends on all bits of the value.
-     */
-    private static long mix64(long value) {
-        return Math.multiplyHigh(value, FACTOR) ^ (value * FACTOR);
-    }
-
     @Nullable
     TopicEntry get(String topic) {
-        return get(topic, hash(topic));
+        return get(topic, TopicNameHash.of(topic));
     }
 
     /**
-     * Returns the entry of a topic, or null if the set does not contain the topic. The caller passes the {@linkplain
-     * #hash hash} of the name.
+     * Returns the entry of a topic, or null if the set does not contain the topic. The caller passes the
+     * {@link TopicNameHash} of the name.
      */
     @Nullable
-    TopicEntry get(String topic, int hash) {
+    TopicEntry get(String topic, long hash) {
         @Nullable TopicEntry[] current = slots; // read once, because a writer can replace it
-        int index = hash & (current.length - 1);
+        int index = (int) hash & (current.length - 1);
         TopicEntry entry = current[index];
         while (entry != null && !entry.matches(topic, hash)) {
             index = (index + 1) & (current.length - 1);
             entry = current[index];
         }
         return entry;
+    }
+
+    /**
+     * Returns the entry of each topic, or null in its place. Compares only the {@link TopicNameHash}: in a set of a
+     * million topics, one in 10<sup>13</sup> other names finds an entry.
+     *
+     * <p>Nearly every probe misses the processor's cache. Each round therefore probes one slot for all remaining topics,
+     * without a branch on the result, so that the processor can wait for many entries at once.
+     */
+    @Nullable
+    TopicEntry[] getAll(TopicConfigList topics) {
+        @Nullable TopicEntry[] found = new @Nullable TopicEntry[topics.size()];
+        int[] remaining = new int[topics.size()];
+        Arrays.setAll(remaining, index -> index);
+        for (int distance = 0, count = remaining.length; count > 0; distance++) {
+            int kept = 0;
+            for (int i = 0; i < count; i++) {
+                int index = remaining[i];
+                long hash = topics.hash(index);
+                TopicEntry entry = slots[((int) hash + distance) & (slots.length - 1)];
+                found[index] = entry;
+                remaining[kept] = index;
+                kept += entry == null ? 0 : (Long.signum(entry.hash() ^ hash) & 1);
+            }
+            count = kept;
+        }
+        return found;
     }
 
     /** Adds an entry. The set must not contain the topic yet. */
@@ -90,7 +84,7 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
 
     /** Removes an entry. Returns false if the set does not contain it. */
     boolean remove(TopicEntry entry) {
-        int index = entry.hash() & (slots.length - 1);
+        int index = (int) entry.hash() & (slots.length - 1);
         while (slots[index] != entry) {
             if (slots[index] == null) {
                 return false;
@@ -115,7 +109,7 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
             if (entry == null) {
                 return;
             }
-            int preferredSlot = entry.hash() & (slots.length - 1);
+            int preferredSlot = (int) entry.hash() & (slots.length - 1);
             boolean reachable = hole <= index
                     ? hole < preferredSlot && preferredSlot <= index
                     : hole < preferredSlot || preferredSlot <= index;
@@ -128,7 +122,7 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
     }
 
     private int freeSlot(TopicEntry entry) {
-        int index = entry.hash() & (slots.length - 1);
+        int index = (int) entry.hash() & (slots.length - 1);
         while (slots[index] != null) {
             index = (index + 1) & (slots.length - 1);
         }

@@ -1,6 +1,8 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
+import io.namesrv.core.data.TopicConfigList;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +38,12 @@ final class TopicQueueTable {
     @Nullable
     TopicEntry get(String topic) {
         return entries.get(topic);
+    }
+
+    /** See {@link TopicHashSet#getAll}. */
+    @Nullable
+    TopicEntry[] getAll(TopicConfigList topics) {
+        return entries.getAll(topics);
     }
 
     /** Returns the queues of a topic on a broker group, or null if the group does not have the topic. */
@@ -117,11 +125,11 @@ final class TopicQueueTable {
 
     /** Returns the entry of a topic. Creates an entry without queues if necessary; the caller must add queues. */
     TopicEntry getOrAdd(String topic) {
-        return getOrAdd(topic, TopicHashSet.hash(topic));
+        return getOrAdd(topic, TopicNameHash.of(topic));
     }
 
     /** Does the same as {@link #getOrAdd(String)}, but uses the hash that the caller has already calculated. */
-    TopicEntry getOrAdd(String topic, int hash) {
+    TopicEntry getOrAdd(String topic, long hash) {
         TopicEntry entry = entries.get(topic, hash);
         if (entry == null) {
             entry = new TopicEntry(topic, hash);

@@ -8,6 +8,7 @@ import static io.namesrv.core.route.SampleBrokers.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.data.BrokerLiveInfo;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import io.namesrv.core.testing.FakeMonotonicClock;
 import java.util.Objects;
@@ -33,7 +34,7 @@ class RemovedBrokersTest {
 
     private long rememberedTopics(String group) {
         return IntStream.range(0, TOPICS)
-                .map(number -> TopicHashSet.hash("topic-" + number))
+                .mapToLong(number -> TopicNameHash.of("topic-" + number))
                 .filter(removed.topicsOf(group))
                 .count();
     }

@@ -18,6 +18,7 @@ import io.namesrv.core.data.QueueData;
 import io.namesrv.core.data.RouteTableLimits;
 import io.namesrv.core.data.SkippedTopics;
 import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import java.util.Set;
@@ -146,7 +147,7 @@ class SkippedTopicsTest {
     @Test
     void topics_of_the_group_that_was_removed_first_are_forgotten_first() {
         TopicHashSet topics = new TopicHashSet();
-        int hash = TopicHashSet.hash("orders");
+        long hash = TopicNameHash.of("orders");
         topics.add(new TopicEntry("orders", hash));
         RemovedBrokers previous = new RemovedBrokers(() -> 0, 1500);
 

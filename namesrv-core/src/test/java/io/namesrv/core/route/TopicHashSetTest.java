@@ -3,7 +3,11 @@ package io.namesrv.core.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.namesrv.core.data.TopicConfig;
+import io.namesrv.core.data.TopicConfigList;
+import io.namesrv.core.data.TopicNameHash;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -19,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicHashSetTest {
     private static TopicEntry row(String topic) {
-        return new TopicEntry(topic, TopicHashSet.hash(topic));
+        return new TopicEntry(topic, TopicNameHash.of(topic));
     }
 
     private static TopicHashSet rows(int number) {
@@ -77,7 +81,7 @@ class TopicHashSetTest {
         assertThat(hashCodes).hasSize(1);
         int slotMask = rows.copySlots().length - 1;
         assertThat(rows.stream()
-                        .mapToInt(row -> row.hash() & slotMask)
+                        .mapToInt(row -> (int) row.hash() & slotMask)
                         .distinct()
                         .count())
                 .isGreaterThan(rows.size() / 2);
@@ -92,14 +96,14 @@ class TopicHashSetTest {
 
     @Test
     void names_that_differ_in_one_character_have_different_hashes() {
-        Set<Integer> hashes = new HashSet<>();
+        Set<Long> hashes = new HashSet<>();
         int names = 0;
         for (int length = 1; length <= 12; length++) {
             for (int index = 0; index < length; index++) {
                 for (char c : new char[] {'b', 'A', '\u0080', '\u8000', '\uFFFF'}) {
                     char[] name = "a".repeat(length).toCharArray();
                     name[index] = c;
-                    hashes.add(TopicHashSet.hash(new String(name)));
+                    hashes.add(TopicNameHash.of(new String(name)));
                     names++;
                 }
             }
@@ -123,6 +127,20 @@ class TopicHashSetTest {
         assertThat(rows).hasSize(100);
         assertThat(rows.get("topic-9900")).isNotNull();
         assertThat(rows.get("topic-9901")).isNull();
+    }
+
+    @Test
+    void list_of_topics_finds_the_same_entries_as_their_names() {
+        TopicHashSet rows = rows(10_000);
+        List<TopicConfig> topics = new Random(1)
+                .ints(20_000, 0, 15_000)
+                .mapToObj(number -> SampleBrokers.topic("topic-" + number))
+                .toList();
+
+        assertThat(Arrays.asList(rows.getAll(TopicConfigList.copyOf(topics))))
+                .isEqualTo(topics.stream()
+                        .map(topic -> rows.get(topic.topicName()))
+                        .toList());
     }
 
     @Test

@@ -62,6 +62,14 @@ public final class NameValidator {
     }
 
     /**
+     * Returns whether an encoded name has only standard characters and a valid length. Otherwise, {@link #checkTopic}
+     * must decide.
+     */
+    public boolean isStandardTopic(byte[] text, int start, int end) {
+        return end - start <= topicMax && isStandardName(text, start, end);
+    }
+
+    /**
      * Returns the topics that have a name. A broker registers a topic that is named after its cluster, and Apache's
      * server lists it even if that name is empty.
      */
@@ -87,7 +95,9 @@ public final class NameValidator {
     }
 
     private Optional<Phrase> checkName(String name, int maxBytes, String key) {
-        if (isStandardName(name) && name.length() <= maxBytes) {
+        // Characters outside of Latin-1 become '?', which is not standard.
+        byte[] latin1 = name.getBytes(StandardCharsets.ISO_8859_1);
+        if (name.length() <= maxBytes && isStandardName(latin1, 0, latin1.length)) {
             return Optional.empty();
         }
         Optional<Phrase> reason = checkText(name, maxBytes, key);
@@ -106,12 +116,11 @@ public final class NameValidator {
     }
 
     /** Returns whether a name is not empty and contains only standard characters. */
-    private static boolean isStandardName(String name) {
-        // A loop over bytes without branches is several times faster. Other characters become '?', which is not
-        // standard.
-        boolean standard = !name.isEmpty();
-        for (byte character : name.getBytes(StandardCharsets.ISO_8859_1)) {
-            standard &= STANDARD[character & 0xFF];
+    private static boolean isStandardName(byte[] text, int start, int end) {
+        // A loop over bytes without branches is several times faster than one over characters.
+        boolean standard = start < end;
+        for (int i = start; i < end; i++) {
+            standard &= STANDARD[text[i] & 0xFF];
         }
         return standard;
     }

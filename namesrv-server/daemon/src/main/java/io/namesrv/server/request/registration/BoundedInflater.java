@@ -36,16 +36,31 @@ final class BoundedInflater extends InflaterInputStream {
     }
 
     /**
-     * Returns the next {@code length} bytes, which are valid until the next call. May inflate more bytes than
-     * requested. The buffer grows only as bytes are inflated, so that a forged length cannot cause a large allocation.
+     * Reads {@code length} bytes and returns their offset in {@link #buffer}. They are valid until the next read. May
+     * inflate more bytes than requested. The buffer grows only as bytes are inflated, so that a forged length cannot
+     * cause a large allocation.
      */
-    ByteBuffer next(int length) throws IOException {
+    int next(int length) throws IOException {
+        require(length);
+        int start = inflated.position();
+        inflated.position(start + length);
+        return start;
+    }
+
+    int nextInt() throws IOException {
+        require(Integer.BYTES);
+        return inflated.getInt();
+    }
+
+    /** Returns the array that contains the bytes of the last call of {@link #next}. */
+    byte[] buffer() {
+        return inflated.array();
+    }
+
+    private void require(int length) throws IOException {
         while (inflated.remaining() < length) {
             inflateMore();
         }
-        ByteBuffer bytes = inflated.slice(inflated.position(), length);
-        inflated.position(inflated.position() + length);
-        return bytes;
     }
 
     private void inflateMore() throws IOException {

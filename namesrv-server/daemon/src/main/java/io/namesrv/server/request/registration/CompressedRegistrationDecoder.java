@@ -1,5 +1,6 @@
 package io.namesrv.server.request.registration;
 
+import io.namesrv.core.data.DataVersion;
 import io.namesrv.core.data.Registration.FilterServers;
 import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicConfig;
@@ -12,9 +13,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * Decodes the compressed body of a registration. The body is a zlib stream with this content:
@@ -41,7 +42,6 @@ public final class CompressedRegistrationDecoder {
     private static final int FILTER_SERVERS_MAX = 1 << 20;
     private static final int MAPPING_MAX = 4 << 20;
     private static final int REQUIRED_FIELDS = 5;
-    private static final int PARSED_ATTRIBUTES_MAX = 16;
 
     private final RegistrationBodyParser bodyParser;
     private final long maxInflatedBytes;
@@ -59,11 +59,14 @@ public final class CompressedRegistrationDecoder {
     /** Decodes a body. The sizes of the inflated body and of the decoded objects are added to the reservation. */
     Body decode(ByteBuffer body, int callerVersion, GlobalInboundQuota.DecodeReservation reservation) {
         try (BoundedInflater input = new BoundedInflater(body, maxInflatedBytes, reservation)) {
-            TopicTableBuilder table = bodyParser.newTableBuilder(reservation);
-            table.dataVersion(bodyParser.parseDataVersion(readBlock(input, DATA_VERSION_MAX, "data version")));
-            Map<String, TopicAttributes> parsed = new HashMap<>();
-            for (int remaining = readCount(input, "topics"); remaining > 0; remaining--) {
-                readTopic(input, table, parsed);
+            DataVersion version = bodyParser.parseDataVersion(readBlock(input, DATA_VERSION_MAX, "data version"));
+            int topics = readCount(input, "topics");
+            // The count can be wrong, and a compressed topic needs at least one byte.
+            TopicTableBuilder table = bodyParser.newTableBuilder(reservation, Math.min(topics, body.limit()));
+            table.dataVersion(version);
+            TopicTemplateCache templates = new TopicTemplateCache();
+            for (int i = 0; i < topics; i++) {
+                readTopic(input, table, templates);
             }
             List<String> filterServers =
                     bodyParser.parseFilterServers(readBlock(input, FILTER_SERVERS_MAX, "filter servers"));
@@ -81,7 +84,7 @@ public final class CompressedRegistrationDecoder {
         }
     }
 
-    private void readTopic(BoundedInflater input, TopicTableBuilder table, Map<String, TopicAttributes> parsed)
+    private void readTopic(BoundedInflater input, TopicTableBuilder table, TopicTemplateCache templates)
             throws IOException {
         int length = readCount(input, "topic");
         if (length > TOPIC_MAX) {
@@ -91,36 +94,47 @@ public final class CompressedRegistrationDecoder {
             table.skip();
             return;
         }
-        String text = utf8(input.next(length));
+        int start = input.next(length);
+        byte[] text = input.buffer();
+        if (templates.readLine(text, start, start + length, table)) {
+            return;
+        }
+        Optional<TopicConfig> topic = parseTopic(utf8(text, start, length));
+        if (topic.isPresent()) {
+            templates.rememberLine(text, start, start + length, topic.get());
+            table.add(topic.get());
+        } else {
+            table.skip();
+        }
+    }
+
+    /** Returns an empty result if a field is missing or not a number. */
+    private Optional<TopicConfig> parseTopic(String text) {
         int[] starts = new int[REQUIRED_FIELDS];
         for (int field = 1; field < REQUIRED_FIELDS; field++) {
             starts[field] = text.indexOf(' ', starts[field - 1]) + 1;
             if (starts[field] == 0) {
-                table.skip();
-                return;
+                return Optional.empty();
             }
         }
         try {
-            table.add(new TopicConfig(
+            return Optional.of(new TopicConfig(
                     text.substring(0, starts[1] - 1),
                     Integer.parseInt(text, starts[1], starts[2] - 1, 10),
                     Integer.parseInt(text, starts[2], starts[3] - 1, 10),
                     Integer.parseInt(text, starts[3], starts[4] - 1, 10),
                     0,
-                    readAttributes(text, text.indexOf(' ', starts[4]) + 1, parsed)));
-        } catch (NumberFormatException e) {
-            table.skip();
+                    parseAttributes(text, text.indexOf(' ', starts[4]) + 1)));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
         }
     }
 
-    /** Returns the attributes that begin at {@code start}, which is 0 if there are none. Most topics share their text. */
-    private TopicAttributes readAttributes(String topic, int start, Map<String, TopicAttributes> parsed) {
-        if (start == 0 || topic.startsWith("{}", start)) {
-            return TopicAttributes.NONE;
-        } else if (parsed.size() == PARSED_ATTRIBUTES_MAX) {
-            parsed.clear();
-        }
-        return parsed.computeIfAbsent(topic.substring(start), bodyParser::parseAttributes);
+    /** Returns the attributes that begin at {@code start}, which is 0 if there are none. */
+    private TopicAttributes parseAttributes(String topic, int start) {
+        return start == 0 || topic.startsWith("{}", start)
+                ? TopicAttributes.NONE
+                : bodyParser.parseAttributes(topic.substring(start));
     }
 
     /** Reads a block that is preceded by its length. */
@@ -129,21 +143,21 @@ public final class CompressedRegistrationDecoder {
         if (length > maxLength) {
             throw new JsonFormatException("the " + description + " has more than " + maxLength + " bytes");
         }
-        ByteBuffer block = input.next(length);
-        return ByteBuffer.allocate(length).put(block).array();
+        int start = input.next(length);
+        return Arrays.copyOfRange(input.buffer(), start, start + length);
     }
 
     private static int readCount(BoundedInflater input, String description) throws IOException {
-        int count = input.next(Integer.BYTES).getInt();
+        int count = input.nextInt();
         if (count < 0) {
             throw new JsonFormatException("the number of " + description + " is negative");
         }
         return count;
     }
 
-    private static String utf8(ByteBuffer bytes) {
+    private static String utf8(byte[] text, int start, int length) {
         try {
-            return Utf8.decode(bytes.array(), bytes.arrayOffset(), bytes.remaining());
+            return Utf8.decode(text, start, length);
         } catch (CharacterCodingException e) {
             throw new JsonFormatException("a topic is not UTF-8");
         }

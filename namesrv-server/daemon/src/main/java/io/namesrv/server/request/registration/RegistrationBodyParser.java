@@ -33,6 +33,9 @@ public final class RegistrationBodyParser {
     /** The maximum number of brokers in the body of a 217 request. */
     private static final int QUEUE_DATAS_MAX = 10_000;
 
+    /** The size of a topic with a name of ten characters and without attributes, as a 5.x broker writes it. */
+    private static final int SMALL_TOPIC_BYTES = 160;
+
     /** The content of a registration body. */
     record Body(TopicTable table, FilterServers filterServers) {
         /** The content of an empty body. */
@@ -87,8 +90,8 @@ public final class RegistrationBodyParser {
     }
 
     /** Creates a builder for the topics of one body. */
-    TopicTableBuilder newTableBuilder(GlobalInboundQuota.DecodeReservation reservation) {
-        return new TopicTableBuilder(validator, reservation);
+    TopicTableBuilder newTableBuilder(GlobalInboundQuota.DecodeReservation reservation, int expectedTopics) {
+        return new TopicTableBuilder(validator, reservation, expectedTopics);
     }
 
     /**
@@ -100,7 +103,7 @@ public final class RegistrationBodyParser {
      */
     Body parseWrapped(ByteBuffer body, GlobalInboundQuota.DecodeReservation reservation) {
         JsonReader json = newTableReader(body);
-        TopicTableBuilder table = newTableBuilder(reservation);
+        TopicTableBuilder table = newTableBuilder(reservation, body.limit() / SMALL_TOPIC_BYTES);
         List<String> filterServers = new ArrayList<>();
         json.beginObject();
         while (json.nextNonNullMember()) {
@@ -120,7 +123,7 @@ public final class RegistrationBodyParser {
      */
     Body parseUnwrapped(ByteBuffer body, GlobalInboundQuota.DecodeReservation reservation) {
         JsonReader json = newTableReader(body);
-        TopicTableBuilder table = newTableBuilder(reservation);
+        TopicTableBuilder table = newTableBuilder(reservation, body.limit() / SMALL_TOPIC_BYTES);
         readWrapper(json, table);
         json.end();
         return new Body(table.build(), FilterServers.UNSPECIFIED);
@@ -148,9 +151,8 @@ public final class RegistrationBodyParser {
         while (json.skipToNextMember()) {
             if (json.tryNull()) {
                 table.skip();
-            } else {
-                TopicConfig cached = templates.read(json);
-                table.add(cached == null ? readTopic(json, templates) : cached);
+            } else if (!templates.read(json, table)) {
+                table.add(readTopic(json, templates));
             }
         }
     }

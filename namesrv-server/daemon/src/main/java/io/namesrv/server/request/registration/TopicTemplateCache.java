@@ -4,61 +4,94 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.json.JsonStrings;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.List;
 
 /**
- * Caches topic templates while one registration body is parsed. A template is the JSON of a topic without the topic's
- * name. A broker writes the members of all topics in the same order, and most topics have the same numbers of queues
- * and the same permission. So nearly every topic matches a template, and only its name must be decoded. The cache
- * creates its templates from earlier topics of the same body, so it does not depend on a certain order of the JSON
- * members.
+ * Caches topic templates while one registration body is parsed. A template is the text of a topic without the topic's
+ * name: a JSON object, or a line of a compressed body. A broker writes all topics in the same way, and they have only a
+ * few different settings. So nearly every topic matches a template, and only its name must be found. The cache creates
+ * its templates from earlier topics of the same body, so it does not depend on a certain order of the JSON members.
+ *
+ * <p>A broker sends its topics in the order of a hash table, which mixes their settings. Each match therefore moves its
+ * template one place forward, so that frequent templates are tried first, and rare ones are replaced.
  */
 final class TopicTemplateCache {
-    /** The maximum number of cached templates. When the cache is full, a new template replaces the oldest template. */
-    private static final int TEMPLATES_MAX = 8;
+    /** The maximum number of cached templates. When the cache is full, a new template replaces the last one. */
+    private static final int TEMPLATES_MAX = 32;
 
-    /** A topic is not cached as a template if its JSON has more than this number of bytes. */
+    /** A topic is not cached as a template if its text has more than this number of bytes. */
     private static final int TEMPLATE_BYTES_MAX = 1024;
 
+    /** Receives the topics that match a template. */
+    @FunctionalInterface
+    interface Sink {
+        /** Adds a topic with an ASCII name and the settings of {@code template}. The text is valid only during the call. */
+        void add(byte[] text, int nameStart, int nameEnd, TopicConfig template);
+    }
+
     /**
-     * The JSON of a topic without its name.
+     * The text of a topic without its name.
      *
-     * @param prefix the bytes from the opening brace to the opening quote of the name
-     * @param suffix the bytes from the closing quote of the name to the closing brace
+     * @param prefix the bytes before the name, including an opening quote
+     * @param suffix the bytes after the name, including a closing quote
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Template(byte[] prefix, byte[] suffix, TopicConfig topic) {}
 
-    private final @Nullable Template[] templates = new @Nullable Template[TEMPLATES_MAX];
-    private int lastMatch;
-    private int nextSlot;
+    private final List<Template> templates = new ArrayList<>();
 
     /**
      * Reads the topic at the current position if it matches a template and its name consists of unescaped ASCII
-     * characters. Otherwise, returns null and does not move the reader.
+     * characters. Otherwise, returns false and does not move the reader.
      */
-    @Nullable
-    TopicConfig read(JsonReader json) {
+    boolean read(JsonReader json, Sink sink) {
         if (!json.atObject()) {
-            return null;
+            return false;
         }
-        for (int i = 0; i < TEMPLATES_MAX; i++) {
-            int slot = (lastMatch + i) % TEMPLATES_MAX;
-            Template template = templates[slot];
-            if (template == null) {
-                continue;
-            }
-            int nameStart = json.position() + template.prefix.length;
-            int nameEnd = nameEnd(json.text(), json.position(), json.limit(), template);
+        int start = json.position();
+        for (int i = 0; i < templates.size(); i++) {
+            Template template = templates.get(i);
+            int nameEnd = nameEnd(json.text(), start, json.limit(), template);
             if (nameEnd >= 0) {
-                String name = new String(json.text(), nameStart, nameEnd - nameStart, StandardCharsets.ISO_8859_1);
                 json.skipTo(nameEnd + template.suffix.length);
-                lastMatch = slot;
-                return template.topic.withName(name);
+                sink.add(json.text(), start + template.prefix.length, nameEnd, template.topic);
+                moveForward(i);
+                return true;
             }
         }
-        return null;
+        return false;
+    }
+
+    /** Reads a line of a compressed body if it matches a template and its name is ASCII. Otherwise, returns false. */
+    boolean readLine(byte[] text, int start, int end, Sink sink) {
+        int nameEnd = lineNameEnd(text, start, end);
+        for (int i = 0; i < templates.size(); i++) {
+            Template template = templates.get(i);
+            if (Arrays.equals(text, nameEnd, end, template.suffix, 0, template.suffix.length)) {
+                sink.add(text, start, nameEnd, template.topic);
+                moveForward(i);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the position of the first byte that is a blank or not ASCII. The suffix of a line begins with a blank. */
+    private static int lineNameEnd(byte[] text, int start, int end) {
+        int index = start;
+        while (index < end && text[index] >= 0 && text[index] != ' ') {
+            index++;
+        }
+        return index;
+    }
+
+    private void moveForward(int index) {
+        if (index > 0) {
+            Collections.swap(templates, index, index - 1);
+        }
     }
 
     /** Returns the position after the name if the bytes at {@code start} match the template, otherwise -1. */
@@ -74,7 +107,7 @@ final class TopicTemplateCache {
         return matches ? end : -1;
     }
 
-    /** Caches the template of a topic that was parsed from the given bytes. */
+    /** Caches the template of a topic that was parsed from JSON. */
     void remember(byte[] text, int start, int end, TopicConfig topic) {
         byte[] quoted = ('"' + topic.topicName() + '"').getBytes(StandardCharsets.UTF_8);
         int nameStart = end - start > TEMPLATE_BYTES_MAX || topic.topicName().isEmpty()
@@ -83,12 +116,25 @@ final class TopicTemplateCache {
         if (nameStart < 0) {
             return;
         }
-        templates[nextSlot] = new Template(
+        add(new Template(
                 Arrays.copyOfRange(text, start, nameStart + 1),
                 Arrays.copyOfRange(text, nameStart + quoted.length - 1, end),
-                topic);
-        lastMatch = nextSlot;
-        nextSlot = (nextSlot + 1) % TEMPLATES_MAX;
+                topic));
+    }
+
+    /** Caches the template of a topic that was parsed from a line of a compressed body. */
+    void rememberLine(byte[] text, int start, int end, TopicConfig topic) {
+        int nameEnd = lineNameEnd(text, start, end);
+        if (end - start <= TEMPLATE_BYTES_MAX && nameEnd < end && text[nameEnd] == ' ') {
+            add(new Template(new byte[0], Arrays.copyOfRange(text, nameEnd, end), topic));
+        }
+    }
+
+    private void add(Template template) {
+        if (templates.size() == TEMPLATES_MAX) {
+            templates.removeLast();
+        }
+        templates.add(template);
     }
 
     /**

@@ -37,7 +37,7 @@ final class SnapshotBuilder {
 
     private final long maxBytes;
     private final IntConsumer progress;
-    private final TopicQueueParseCache parseCache = new TopicQueueParseCache();
+    private final TopicQueueParseCache parseCache;
 
     /**
      * The names of the topics in {@link #topics}, grouped by broker group. The list of a group can contain duplicates,
@@ -54,7 +54,8 @@ final class SnapshotBuilder {
     private final Map<String, Map<String, TopicQueueMappingInfo>> mappings = new HashMap<>();
 
     /**
-     * Creates an empty builder that uses at most half of the heap for a full snapshot.
+     * Creates an empty builder that uses at most half of the heap for the routes of a full snapshot, and a further
+     * sixteenth for attributes.
      *
      * @param progress called at intervals with the number of topics read so far
      */
@@ -65,6 +66,7 @@ final class SnapshotBuilder {
     SnapshotBuilder(IntConsumer progress, long maxBytes) {
         this.progress = progress;
         this.maxBytes = maxBytes;
+        this.parseCache = new TopicQueueParseCache(maxBytes / 8);
     }
 
     /**

@@ -1,6 +1,8 @@
 package io.namesrv.server.route.snapshot;
 
+import io.namesrv.core.data.TopicAttributes;
 import io.namesrv.core.data.TopicQueueEntry;
+import io.namesrv.core.route.RouteTableSizeEstimator;
 import io.namesrv.remoting.json.JsonFormatException;
 import io.namesrv.remoting.json.JsonReader;
 import io.namesrv.remoting.json.StringInterner;
@@ -25,6 +27,20 @@ final class TopicQueueParseCache {
 
     /** Keeps a single instance of equal strings, such as the broker names that occur in every row. */
     final StringInterner names = new StringInterner();
+
+    private final long attributeBytesMax;
+    private long attributeBytes;
+    private int rowsWithAttributes;
+
+    /** Creates a cache whose rows with attributes can use a sixteenth of the heap, more than the route tables keep. */
+    TopicQueueParseCache() {
+        this(Runtime.getRuntime().maxMemory() / 16);
+    }
+
+    /** Creates a cache that makes further attributes unknown if their rows need more than this number of bytes. */
+    TopicQueueParseCache(long attributeBytesMax) {
+        this.attributeBytesMax = attributeBytesMax;
+    }
 
     /** Reads the queue row at the current position of the reader. */
     TopicQueueEntry queue(JsonReader reader) {
@@ -54,10 +70,19 @@ final class TopicQueueParseCache {
 
     /** Returns the same instance for equal rows. */
     TopicQueueEntry intern(TopicQueueEntry queue) {
+        long bytes = RouteTableSizeEstimator.ofAttributes(queue);
+        if (bytes > 0 && !shared.containsKey(queue)) {
+            if (bytes > attributeBytesMax - attributeBytes) {
+                return intern(queue.withAttributes(TopicAttributes.UNKNOWN));
+            }
+            attributeBytes += bytes;
+            rowsWithAttributes++;
+        }
         return shared.computeIfAbsent(queue, first -> first);
     }
 
+    /** Returns the number of different rows, except those with attributes, which have their own limit. */
     int differentQueues() {
-        return shared.size();
+        return shared.size() - rowsWithAttributes;
     }
 }

@@ -69,7 +69,7 @@ class RegistrationFuzzTest {
 
     /** Parses the topics of a body without the {@link TopicTemplateCache}. */
     private TopicTable parseTopicsSeparately(byte[] body) {
-        TopicTableBuilder table = parser.newTableBuilder(QUOTA.newReservation());
+        TopicTableBuilder table = parser.newTableBuilder(QUOTA.newReservation(), 0);
         JsonReader json = new JsonReader(body, 0, body.length, 32);
         forMember(
                 json,

@@ -27,9 +27,19 @@ class TopicTemplateCacheTest {
     private @Nullable TopicConfig read(String json) {
         byte[] text = json.getBytes(StandardCharsets.UTF_8);
         JsonReader reader = new JsonReader(text, 8);
-        TopicConfig topic = templates.read(reader);
+        TopicConfig topic = read(reader);
         assertThat(reader.position()).isEqualTo(topic == null ? 0 : text.length);
         return topic;
+    }
+
+    private @Nullable TopicConfig read(JsonReader reader) {
+        List<TopicConfig> topics = new ArrayList<>();
+        boolean matched = templates.read(
+                reader,
+                (text, start, end, template) ->
+                        topics.add(template.withName(new String(text, start, end - start, StandardCharsets.UTF_8))));
+        assertThat(topics).hasSize(matched ? 1 : 0);
+        return matched ? topics.getFirst() : null;
     }
 
     @Test
@@ -55,7 +65,7 @@ class TopicTemplateCacheTest {
         byte[] text = "{\"topicName\":\"t2\"}".getBytes(StandardCharsets.UTF_8);
 
         for (int length = 1; length < text.length; length++) {
-            assertThat(templates.read(new JsonReader(text, 0, length, 8))).isNull();
+            assertThat(read(new JsonReader(text, 0, length, 8))).isNull();
         }
     }
 

@@ -65,6 +65,20 @@ final class SnapshotBuilderTest {
     }
 
     @Test
+    void attributes_beyond_the_memory_limit_become_unknown() throws Exception {
+        IntFunction<String> queues = topic -> array(
+                10, i -> "{\"brokerName\":\"b" + i + "\",\"attributes\":\"reserve.time=" + (10_000 + topic) + "\"}");
+
+        RouteSnapshot snapshot = read("{\"topics\":"
+                + array(1000, i -> "{\"topic\":\"t" + i + "\",\"queues\":" + queues.apply(i) + "}") + "}");
+
+        assertThat(snapshot.topics().stream().flatMap(topic -> topic.queues().stream()))
+                .hasSize(10_000)
+                .filteredOn(queue -> queue.attributes().known())
+                .hasSize(MAX_BYTES / 8 / 252);
+    }
+
+    @Test
     void rows_beyond_the_memory_limit_are_rejected() {
         assertThatIOException()
                 .isThrownBy(() -> read(payload(6000, 1)))
