@@ -39,6 +39,7 @@ public final class OutageClient {
     private static void send(String namesrv, String topic, String tag, int count) throws Exception {
         DefaultMQProducer producer = new DefaultMQProducer("outage_producer");
         producer.setNamesrvAddr(namesrv);
+        producer.setMqClientApiTimeout(TIMEOUT_MILLIS); // a heartbeat that times out closes the connection
         producer.setSendMsgTimeout(TIMEOUT_MILLIS);
         producer.setRetryTimesWhenSendFailed(0);
         producer.setRetryTimesWhenSendAsyncFailed(0);

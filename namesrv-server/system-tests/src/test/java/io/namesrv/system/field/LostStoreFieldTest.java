@@ -34,8 +34,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,7 +42,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * master of the other major version.
  */
 @Tag("field")
-@Execution(ExecutionMode.CONCURRENT)
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
 final class LostStoreFieldTest {
     private static final int GET_ALL_TOPIC_CONFIG = 21;
@@ -168,12 +165,14 @@ final class LostStoreFieldTest {
         masterProcess = processes.add(peers.startBroker(master));
         String topic = "updateTopic -b %s -t %s -r %d -w %3$d -a +message.type=DELAY";
         assertThat(programs(Clusters.NEWEST)
-                        .mqadmin(topic.formatted(master.address(), TOPIC, QUEUES).split(" ", -1)))
+                        .mqadmin(
+                                topic.formatted(master.address(), TOPIC, QUEUES).split(" ", -1)))
                 .contains("success");
         createGroup(RESTING);
         createGroup(ACTIVE);
         processes.add(peers.startBroker(slave));
-        otherProcess = processes.add(programs(version.equals(OLDEST) ? Clusters.NEWEST : OLDEST).startBroker(other));
+        otherProcess = processes.add(
+                programs(version.equals(OLDEST) ? Clusters.NEWEST : OLDEST).startBroker(other));
         Clusters.awaitRegistered(namesrv, master, slave, other);
         assertThat(earlyMessages("send")).contains("sent to [broker-a]");
         await().atMost(REGISTRATION_LIMIT).until(() -> messageCount(master) == EARLY_MESSAGES);

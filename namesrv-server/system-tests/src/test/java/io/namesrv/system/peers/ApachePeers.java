@@ -128,6 +128,10 @@ public final class ApachePeers {
         return namesrvAddresses;
     }
 
+    public String classPath() {
+        return classPath;
+    }
+
     /** Starts a broker and waits until it is running. Its first registration can follow some seconds later. */
     public ChildProcess startBroker(BrokerSetup setup) throws IOException, InterruptedException {
         Path file = writeSettings(namesrvAddresses.isEmpty() ? setup : setup.with("namesrvAddr", namesrvAddresses));
