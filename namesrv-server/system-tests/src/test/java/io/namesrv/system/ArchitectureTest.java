@@ -3,6 +3,7 @@ package io.namesrv.system;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -30,6 +31,7 @@ import io.namesrv.server.file.AtomicFile;
 import io.namesrv.server.process.ServerClocks;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
@@ -157,6 +159,13 @@ final class ArchitectureTest {
             .should()
             .accessTargetWhere(method(JSONReader.class, "skipValue"))
             .because("it loops forever on some invalid input");
+
+    @ArchTest
+    static final ArchRule enum_constants_are_not_compared_by_position = noClasses()
+            .should()
+            .accessTargetWhere(method(EnumSet.class, "range")
+                    .or(target(owner(assignableTo(Enum.class))).and(target(name("compareTo")))))
+            .because("a new constant must state its rank");
 
     @ArchTest
     static final ArchRule only_slf4j_is_used_for_logging =

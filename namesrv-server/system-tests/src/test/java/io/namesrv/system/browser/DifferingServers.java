@@ -103,8 +103,16 @@ final class DifferingServers implements AutoCloseable {
 
     /** Waits until the comparison has each kind of difference, except of settings. Only a command reports NOT_FOUND. */
     void awaitAllKinds(int adminPort) {
-        List<String> expected = EnumSet.range(DifferenceKind.UNANSWERED, DifferenceKind.KV).stream()
-                .filter(kind -> kind != DifferenceKind.NOT_FOUND)
+        List<String> expected = EnumSet.complementOf(EnumSet.of(
+                        DifferenceKind.NOT_FOUND,
+                        DifferenceKind.SETTING,
+                        DifferenceKind.INHERIT_FLAG,
+                        DifferenceKind.UNDETERMINED_ORDER,
+                        DifferenceKind.SETTINGS_UNKNOWN,
+                        DifferenceKind.NAMESPACES_UNKNOWN,
+                        DifferenceKind.IDENTITY_UNKNOWN,
+                        DifferenceKind.ALIAS))
+                .stream()
                 .map(DifferenceKind::name)
                 .toList();
         URI comparison = URI.create("http://127.0.0.1:" + adminPort + "/api/v1/compare");

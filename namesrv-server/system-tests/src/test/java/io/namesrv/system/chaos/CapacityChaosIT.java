@@ -231,7 +231,7 @@ final class CapacityChaosIT {
         String figure = switch (setup) {
             case PLAIN -> "up to (\\d+) connections";
             case JDK, JDK_CERTIFICATES -> "without BoringSSL (\\d+)";
-            default -> "(\\d+) with TLS";
+            case BORINGSSL, OPTIONAL_CERTIFICATES, BORINGSSL_CERTIFICATES -> "(\\d+) with TLS";
         };
         return Integer.parseInt(Pattern.compile(figure)
                 .matcher(namesrv.output())

@@ -55,7 +55,7 @@ public enum SecuredNamesrv {
     }
 
     private String tlsOptions(Path directory, TestAuthority authority) throws Exception {
-        if (compareTo(ACL_AND_TLS) < 0) {
+        if (this != ACL_AND_TLS && this != CERTIFICATES) {
             return "";
         }
         TestAuthority.write(authority.issue("CN=namesrv"), directory, "namesrv");
