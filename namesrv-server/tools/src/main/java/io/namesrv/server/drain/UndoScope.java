@@ -12,9 +12,12 @@ import java.util.Set;
  */
 public record UndoScope(List<String> groups, List<String> omitted) {
     public static UndoScope of(List<String> selected, Set<String> drainedBefore) {
-        List<String> added = selected.stream().filter(group -> !drainedBefore.contains(group)).toList();
+        List<String> added = selected.stream()
+                .filter(group -> !drainedBefore.contains(group))
+                .toList();
         return added.isEmpty()
                 ? new UndoScope(selected, List.of())
-                : new UndoScope(added, selected.stream().filter(drainedBefore::contains).toList());
+                : new UndoScope(
+                        added, selected.stream().filter(drainedBefore::contains).toList());
     }
 }

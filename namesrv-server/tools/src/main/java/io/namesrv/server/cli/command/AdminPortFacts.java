@@ -146,8 +146,14 @@ final class AdminPortFacts implements ServerFacts {
             }
             return new Route(
                     RecordJson.read(client.parse(response.body()), TopicEndpoints.Route.class).queues().stream()
-                            .map(queues ->
-                                    Route.entryOf(new QueueData(queues.broker(), queues.read(), queues.write(), queues.perm(), queues.sysFlag()), !queues.unregistered()))
+                            .map(queues -> Route.entryOf(
+                                    new QueueData(
+                                            queues.broker(),
+                                            queues.read(),
+                                            queues.write(),
+                                            queues.perm(),
+                                            queues.sysFlag()),
+                                    !queues.unregistered()))
                             .toList(),
                     "no writable queue");
         });

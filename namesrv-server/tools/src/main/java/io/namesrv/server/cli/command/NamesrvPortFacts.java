@@ -53,10 +53,12 @@ final class NamesrvPortFacts implements ServerFacts {
 
             @Override
             public ServerFacts read() throws UnavailableException {
-                ClusterInfo clusters = await(probe.lookUpHost().thenCompose(_ -> probe.clusterInfo()), Kind.NO_RESPONSE);
+                ClusterInfo clusters =
+                        await(probe.lookUpHost().thenCompose(_ -> probe.clusterInfo()), Kind.NO_RESPONSE);
                 return needsReadiness
                         ? ofReadyServer(probe.peer(), clusters)
-                        : new NamesrvPortFacts(probe.peer(), new Body(List.of(), List.of(), List.of(), List.of()), false);
+                        : new NamesrvPortFacts(
+                                probe.peer(), new Body(List.of(), List.of(), List.of(), List.of()), false);
             }
 
             @Override

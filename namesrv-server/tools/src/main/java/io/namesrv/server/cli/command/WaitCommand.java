@@ -46,7 +46,10 @@ public final class WaitCommand extends AdminClientCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
-    @Option(names = "--masters", paramLabel = "N", description = "wait for N masters; with 0, only for the name server, which with -n need not be ready")
+    @Option(
+            names = "--masters",
+            paramLabel = "N",
+            description = "wait for N masters; with 0, only for the name server, which with -n need not be ready")
     private Optional<Integer> masters = Optional.empty();
 
     @Option(
@@ -105,7 +108,11 @@ public final class WaitCommand extends AdminClientCommand {
         }
         List<ServerProbe> probes = openProbes();
         try {
-            return await(goal, probes.stream().map(probe -> NamesrvPortFacts.sourceOf(probe, !goal.needsOnlyServer())).toList());
+            return await(
+                    goal,
+                    probes.stream()
+                            .map(probe -> NamesrvPortFacts.sourceOf(probe, !goal.needsOnlyServer()))
+                            .toList());
         } finally {
             probes.forEach(ServerProbe::close);
         }

@@ -82,7 +82,8 @@ final class WaitCondition {
                 SortedMap<Long, String> addresses = new TreeMap<>(Map.of(MasterAddress.ID, member.address()));
                 groupsWithMaster.put(member.group(), new BrokerData("", member.group(), addresses, false, ""));
             } else if (member.id() == MasterAddress.ID) {
-                warnings.add("the master " + member.name() + " at " + member.address() + " may be dead: " + describeState(broker));
+                warnings.add("the master " + member.name() + " at " + member.address() + " may be dead: "
+                        + describeState(broker));
             }
         }
         List<String> missing = new ArrayList<>();
@@ -162,9 +163,10 @@ final class WaitCondition {
                 reason = "no group with a writable queue has a registered master";
             }
         }
-        return Optional.of(withoutTopic.isEmpty()
-                ? reason
-                : "in the routes, but the master of " + withoutTopic.getFirst() + " has not registered it");
+        return Optional.of(
+                withoutTopic.isEmpty()
+                        ? reason
+                        : "in the routes, but the master of " + withoutTopic.getFirst() + " has not registered it");
     }
 
     private static boolean isAlive(Listed broker) {
