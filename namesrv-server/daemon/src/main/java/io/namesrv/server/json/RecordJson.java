@@ -307,6 +307,11 @@ public final class RecordJson {
             } catch (DateTimeParseException _) {
                 throw new ShapeException(name, "a time");
             }
+        } else if (type instanceof Class<?> constants && constants.isEnum()) {
+            return Stream.of(constants.getEnumConstants())
+                    .filter(constant -> constant.toString().equals(value))
+                    .findFirst()
+                    .orElseThrow(() -> new ShapeException(name, "a known value"));
         }
         return value == null ? "" : value;
     }

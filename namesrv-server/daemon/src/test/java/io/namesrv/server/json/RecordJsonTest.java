@@ -10,6 +10,7 @@ import io.namesrv.server.json.RecordJson.Omit;
 import io.namesrv.server.json.RecordJson.ShapeException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,15 @@ class RecordJsonTest {
             assertThatThrownBy(() -> RecordJson.decode(text.getBytes(StandardCharsets.UTF_8)))
                     .isInstanceOf(JsonFormatException.class);
         }
+    }
+
+    @Test
+    void constant_is_read_from_its_text_and_an_unknown_one_is_rejected() {
+        record Period(Optional<ChronoUnit> unit) {}
+
+        assertThat(RecordJson.read(Map.of("unit", "Days"), Period.class).unit()).contains(ChronoUnit.DAYS);
+        assertThatThrownBy(() -> RecordJson.read(Map.of("unit", "DAYS"), Period.class))
+                .hasMessage("unit is not a known value");
     }
 
     @Test

@@ -94,6 +94,21 @@ class OutageBrowserTest {
     }
 
     @Test
+    void impact_page_states_no_result_as_a_fact_while_brokers_are_awaited() throws Exception {
+        daemon.with("routeSnapshotEnable", true).restart();
+        daemon.register(
+                broker(1, "spread"),
+                broker(2, "spread"),
+                broker(2, "spread").id(1).addr("10.2.0.1:10911"));
+        daemon.restart();
+
+        browser.open("#/impact/b1");
+        browser.awaitText("Clients may be affected. The lists show the worst case.");
+        browser.open("#/impact/b2%2F1");
+        browser.awaitText("Cannot tell yet whether clients would be affected.");
+    }
+
+    @Test
     void open_impact_page_notices_that_the_replacement_is_frozen() throws IOException {
         daemon.register(broker(2, "spread"));
         browser.open("#/impact/b1");

@@ -210,7 +210,7 @@ public final class BrokerDrain implements AutoCloseable {
         UnreliableBrokers unreliable = unreliableBrokers();
         TruncatedNames others = sample(unreliable.names().stream()
                 .filter(name -> groups.stream().noneMatch(group -> name.startsWith(group + "/"))));
-        Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable.names());
+        Impact impact = routes.impact(Set.copyOf(groups), clustersOf(server), orderConfs, unreliable);
         return Optional.of(new Preview(impact, others, unreliable.failures()));
     }
 

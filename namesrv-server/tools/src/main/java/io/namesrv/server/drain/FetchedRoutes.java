@@ -38,11 +38,16 @@ final class FetchedRoutes {
 
     /** Calculates what clients lose if all brokers of some groups stop. */
     synchronized Impact impact(
-            Set<String> stopped, ClusterInfo clusters, Map<String, String> orderConfs, Set<String> unreliable) {
+            Set<String> stopped, ClusterInfo clusters, Map<String, String> orderConfs, UnreliableBrokers unreliable) {
         // The permissions in routes already include the changes of operators.
         GroupStates groups = new GroupStates(clusters.brokerAddrTable(), Set.of(), List.of(), Map.of());
         ClusterLayout layout = new ClusterLayout(groups, topics, Set.of(), orderConfs);
-        return new ImpactAnalysis(layout, (name, id) -> stopped.contains(name), unreliable, orderConfsApply)
+        return new ImpactAnalysis(
+                        layout,
+                        (name, id) -> stopped.contains(name),
+                        unreliable.names(),
+                        unreliable.awaitedMasters(),
+                        orderConfsApply)
                 .run(Impact.DEFAULT_LIMIT);
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The brokers that cannot replace a drained group. A broker that one server lists without an outage is working, even if
@@ -55,6 +56,15 @@ record UnreliableBrokers(
         return reportOf(server)
                 .filter(report -> report.awaitedGroups().contains(group))
                 .isPresent();
+    }
+
+    /** Returns the masters that are unreliable only because a server still expects their registration. */
+    Set<String> awaitedMasters() {
+        return reports.values().stream()
+                .flatMap(report -> report.awaitedGroups().stream())
+                .map(group -> group + "/" + MasterAddress.ID)
+                .filter(names::contains)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a server reports an outage of a group's master. */

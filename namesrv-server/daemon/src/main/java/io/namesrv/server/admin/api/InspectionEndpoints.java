@@ -67,7 +67,7 @@ public final class InspectionEndpoints {
     /**
      * The response for an impact.
      *
-     * @param caveat the brokers that are only restored, if the result rests on them
+     * @param caveat the brokers that have not registered yet, if there are any
      * @param next the cursor of the next names, if any list has more
      */
     public record ImpactReport(
@@ -176,7 +176,11 @@ public final class InspectionEndpoints {
         BiPredicate<String, Long> stops = (group, id) -> members.contains(group + "/" + id);
         return inspector.withLayout(layout -> {
             ImpactAnalysis analysis = new ImpactAnalysis(
-                    layout, stops, layout.states().unreliableBrokers(), config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
+                    layout,
+                    stops,
+                    layout.states().unreliableBrokers(),
+                    layout.states().awaitedBrokers(),
+                    config.get(ConfigKeys.ORDER_MESSAGE_ENABLE));
             Impact impact = analysis.run(end);
             Optional<String> next = impact.longestList() > end ? Optional.of(Integer.toString(end)) : Optional.empty();
             return AdminResponse.json(new ImpactReport(
@@ -185,17 +189,22 @@ public final class InspectionEndpoints {
     }
 
     private static Optional<Phrase> caveatOf(GroupStates states) {
-        List<String> restored = states.outages().stream()
-                .filter(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
-                        && states.groups().containsKey(outage.group()))
-                .map(Outage::name)
-                .sorted()
-                .toList();
-        return restored.isEmpty() || states.waitingTime().isZero()
-                ? Optional.empty()
-                : Optional.of(Phrase.of(
-                        "This result rests on restored routes. A broker counts as a replacement only when it has registered here. Not yet registered: {}.",
-                        Phrase.join(restored)));
+        List<String> awaited = List.copyOf(states.awaitedBrokers());
+        if (awaited.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean restored = !states.waitingTime().isZero()
+                && states.outages().stream()
+                        .anyMatch(outage -> outage.kind() == Outage.Kind.UNCONFIRMED
+                                && states.groups().containsKey(outage.group()));
+        return Optional.of(
+                restored
+                        ? Phrase.of(
+                                "This result rests on restored routes. A broker counts as a replacement only when it has registered here. Not yet registered: {}.",
+                                Phrase.join(awaited))
+                        : Phrase.of(
+                                "A broker counts as a replacement only when it has registered here. Not yet registered: {}.",
+                                Phrase.join(awaited)));
     }
 
     /**

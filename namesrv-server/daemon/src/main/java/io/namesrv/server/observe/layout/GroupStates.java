@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -178,6 +180,14 @@ public final class GroupStates {
         // Routes omit a broker shortly before its eviction, but the list of clusters does not.
         outages.stream().filter(Outage::isUnresponsive).forEach(outage -> names.add(outage.name()));
         return names;
+    }
+
+    /** Returns the sorted names of the brokers that may only not have registered since a start or a pause of this server. */
+    public SortedSet<String> awaitedBrokers() {
+        return outages.stream()
+                .filter(outage -> outage.kind() == Kind.UNCONFIRMED || outage.mayStillRegister())
+                .map(Outage::name)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns whether a group is in service and its master is confirmed, so that it can replace another group. */

@@ -1,15 +1,19 @@
 package io.namesrv.server.observe.layout;
 
+import io.namesrv.server.json.Labeled;
 import io.namesrv.server.json.RecordJson;
 import io.namesrv.server.json.TruncatedNames;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * What clients lose if brokers stop. Problems that exist before the brokers stop are not included.
  *
  * @param brokers the brokers that stop, as name and ID: {@code broker-a/0}
- * @param loss whether clients lose anything, or can lose something, depending on the settings of the brokers
+ * @param loss whether clients lose anything, or can lose something, depending on the settings of the brokers or on
+ *     brokers that are {@linkplain Doubt#UNDECIDED awaited}
+ * @param doubt how the brokers that have not registered yet limit the result; empty if they do not
  * @param unwritable the topics that lose their last writable queue
  * @param unreadable the topics that lose their last readable queue
  * @param reduced the other topics that lose more than half of their writable or readable queues
@@ -25,6 +29,7 @@ import java.util.stream.Stream;
 public record Impact(
         List<String> brokers,
         boolean loss,
+        Optional<Doubt> doubt,
         TruncatedNames unwritable,
         TruncatedNames unreadable,
         TruncatedNames reduced,
@@ -37,6 +42,19 @@ public record Impact(
         @RecordJson.Omit boolean affectsOrderTopics) {
     /** The default for the maximum number of names in each list. */
     public static final int DEFAULT_LIMIT = 100;
+
+    /** The HTTP API contains the labels, so the names must not change. */
+    public enum Doubt implements Labeled {
+        /** An awaited broker does not count as a replacement, so the loss can be smaller. */
+        AT_MOST,
+        /** An awaited member of a stopping broker's group counts as running, so the loss can also be larger. */
+        UNDECIDED;
+
+        @Override
+        public String toString() {
+            return label();
+        }
+    }
 
     /** The topics that lose their last writable queue in a zone. */
     public record ZoneLoss(String zone, TruncatedNames unwritable) {}
@@ -63,6 +81,7 @@ public record Impact(
         return new Impact(
                 brokers,
                 loss,
+                doubt,
                 unwritable.skip(count),
                 unreadable.skip(count),
                 reduced.skip(count),

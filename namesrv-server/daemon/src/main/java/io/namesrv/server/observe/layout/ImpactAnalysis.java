@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,6 +65,7 @@ public final class ImpactAnalysis {
     private final ClusterLayout layout;
     private final SendRules rules;
     private final boolean orderConfsApply;
+    private final Set<String> awaited;
     private final Map<String, GroupChange> groups = new HashMap<>();
     private final List<String> stoppedBrokers = new ArrayList<>();
     private final List<String> slavelessGroups = new ArrayList<>();
@@ -74,13 +76,19 @@ public final class ImpactAnalysis {
      *
      * @param stops selects the brokers that stop, by group name and broker ID
      * @param unreliable the {@linkplain GroupStates#unreliableBrokers brokers} that do not count as a replacement
+     * @param awaited the {@linkplain GroupStates#awaitedBrokers brokers} that may only not have registered yet
      * @param orderConfsApply whether routes contain order configurations ({@code orderMessageEnable})
      */
     public ImpactAnalysis(
-            ClusterLayout layout, BiPredicate<String, Long> stops, Set<String> unreliable, boolean orderConfsApply) {
+            ClusterLayout layout,
+            BiPredicate<String, Long> stops,
+            Set<String> unreliable,
+            Set<String> awaited,
+            boolean orderConfsApply) {
         this.layout = layout;
         this.rules = new SendRules(layout.states(), orderConfsApply ? layout.orderConfs() : Map.of());
         this.orderConfsApply = orderConfsApply;
+        this.awaited = awaited;
         layout.states().groups().forEach((name, group) -> {
             Set<Long> ids = group.brokerAddrs().keySet();
             Set<Long> stopping = select(ids, id -> stops.test(name, id));
@@ -141,12 +149,15 @@ public final class ImpactAnalysis {
                 .map(zone -> new Impact.ZoneLoss(zone.getKey(), topicsOf(zone.getValue(), limit)))
                 .toList();
         boolean affectsOrderTopics = orderConfsApply && orderConfs.total() > 0;
+        Optional<Impact.Doubt> doubt = doubt();
         boolean loss = affectsOrderTopics
+                || doubt.equals(Optional.of(Impact.Doubt.UNDECIDED))
                 || Stream.of(unwritable, unreadable, reduced, masterless, slaveless, minority, slaveOnly)
                         .anyMatch(names -> names.total() > 0);
         return new Impact(
                 List.copyOf(stoppedBrokers),
                 loss,
+                doubt,
                 unwritable,
                 unreadable,
                 reduced,
@@ -157,6 +168,18 @@ public final class ImpactAnalysis {
                 slaveOnly,
                 zoneMode,
                 affectsOrderTopics);
+    }
+
+    private Optional<Impact.Doubt> doubt() {
+        Set<String> stopped = Set.copyOf(stoppedBrokers);
+        boolean awaitsOwnMember = layout.states().outages().stream()
+                .anyMatch(outage -> outage.mayStillRegister()
+                        && !stopped.contains(outage.name())
+                        && groups.getOrDefault(outage.group(), REMOVED).affected());
+        if (awaitsOwnMember) {
+            return Optional.of(Impact.Doubt.UNDECIDED);
+        }
+        return stopped.containsAll(awaited) ? Optional.empty() : Optional.of(Impact.Doubt.AT_MOST);
     }
 
     private static TruncatedNames topicsOf(List<Placement> placements, int limit) {

@@ -193,6 +193,8 @@ export const CHINESE = {
   'Clients in zone mode would be affected.': '可用区模式下的客户端将受到影响。',
   'Topics without a writable queue for producers in zone mode in {}': '{0} 中可用区模式的生产者无法写入的主题',
   'No further topic would become unavailable.': '不会有更多主题变为不可用。',
+  'Cannot tell yet whether clients would be affected.': '暂时无法判断客户端是否会受影响。',
+  'Clients may be affected. The lists show the worst case.': '客户端可能受影响。以下列表为最坏情况。',
   'Every topic would stay available.': '所有主题仍然可用。',
   ' Clients notice a stop within {}, a failed machine within {} s.':
     '客户端感知正常停机最多需要 {0}，感知宕机最多需要 {1} 秒。',

@@ -27,7 +27,11 @@ const listsOf = result => [
   })),
 ];
 
-function verdictBadge({loss, zoneMode}) {
+function verdictBadge({loss, doubt, zoneMode}) {
+  if (doubt === 'undecided') return badge('warn', t`Cannot tell yet whether clients would be affected.`);
+  if (doubt === 'at_most' && (loss || zoneMode.length > 0)) {
+    return badge('warn', t`Clients may be affected. The lists show the worst case.`);
+  }
   if (loss) return badge('error', t`Clients would be affected.`);
   if (zoneMode.length > 0) return badge('warn', t`Clients in zone mode would be affected.`);
   const hasUnavailable = problems()?.some(({name}) => name === 'topic_unavailable');

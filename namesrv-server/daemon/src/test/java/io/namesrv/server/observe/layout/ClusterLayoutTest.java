@@ -85,6 +85,7 @@ class ClusterLayoutTest {
                         layout,
                         (group, id) -> group.equals("b1"),
                         layout.states().unreliableBrokers(),
+                        layout.states().awaitedBrokers(),
                         false)
                 .run(10);
 

@@ -189,7 +189,8 @@ public final class DrainCommand extends ClusterCommand {
             DrainResultPrinter.undoCommand(results, drainedBefore, connectionOptions())
                     .ifPresent(command -> {
                         terminal().printRaw("To undo: " + command + "\n");
-                        List<String> groups = results.stream().map(DrainResult::broker).toList();
+                        List<String> groups =
+                                results.stream().map(DrainResult::broker).toList();
                         DrainResultPrinter.describeOmitted(UndoScope.of(groups, drainedBefore))
                                 .ifPresent(terminal()::line);
                     });
@@ -242,7 +243,8 @@ public final class DrainCommand extends ClusterCommand {
             long unwritable = impact.unwritable().total();
             if (unwritable > 0) {
                 warnAndConfirm(
-                        "producers cannot send to " + Plurals.count(unwritable, "topic") + " without " + subject,
+                        "producers cannot send to " + (impact.doubt().isPresent() ? "at most " : "")
+                                + Plurals.count(unwritable, "topic") + " without " + subject,
                         subject);
             }
         } catch (IOException e) {

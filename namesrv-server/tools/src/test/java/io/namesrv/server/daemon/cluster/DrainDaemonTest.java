@@ -207,7 +207,7 @@ class DrainDaemonTest {
         first.restart();
 
         assertThat(drainTyping("n\n", "b1").err())
-                .contains("rejected): b2/0\nwarning: producers cannot send to 2 topics");
+                .contains("rejected): b2/0\nwarning: producers cannot send to at most 2 topics");
         first.register(master(), other);
         assertThat(drainTyping("", "b1").exitCode()).isZero();
     }

@@ -228,7 +228,8 @@ class ChecksDaemonTest extends ChecksFixture {
         String ofSlave = run("impact", "b1/1", "--json").out().split("\"caveat\"", -1)[0];
         daemon.restart();
 
-        assertThat(run("impact", "b1/1", "--json").out()).startsWith(ofSlave);
+        assertThat(run("impact", "b1/1", "--json").out())
+                .startsWith(ofSlave.replace("\"doubt\":null", "\"doubt\":\"undecided\""));
         assertThat(run("impact", "b2", "--json").out()).contains("\"unwritable\":{\"total\":0,");
         assertThat(run("impact", "b1", "--json").out()).contains("\"unwritable\":{\"total\":1,");
     }

@@ -1,11 +1,15 @@
 package io.namesrv.server.daemon.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.ProblemsFixture;
+import io.namesrv.server.support.TestBroker;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +68,63 @@ final class WaitingCommandsDaemonTest extends ProblemsFixture {
         assertThat(outputOf("explain", "orders")).contains("This result rests on restored routes");
         assertThat(new CliInvocation(daemon.home()).run("impact", "b2").out())
                 .contains("This result rests on restored routes", "Not yet registered: b1/0");
+    }
+
+    private Result impact(String... arguments) {
+        return new CliInvocation(daemon.home())
+                .run(Stream.concat(Stream.of("impact"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    @Test
+    void impact_is_an_upper_bound_until_the_other_group_registers() throws Exception {
+        Result result = impact("b2");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out()).contains("  at most 1 topic would have no writable queue\n    orders\n");
+        assertThat(JSON.parseObject(impact("b2", "--json").out()))
+                .containsEntry("loss", true)
+                .containsEntry("doubt", "at_most");
+        assertThat(impact("b1", "b2").out()).contains("\n  1 topic would have no writable queue\n");
+
+        daemon.register(broker(1, "orders"));
+
+        await().until(() -> impact("b2").exitCode() == 0);
+        assertThat(JSON.parseObject(impact("b2", "--json").out()).get("doubt")).isNull();
+    }
+
+    @Test
+    void preview_of_a_drain_is_an_upper_bound_while_the_other_master_is_awaited() {
+        Result result = new CliInvocation(daemon.home()).run("drain", "b2", "-n", daemon.address());
+
+        assertThat(result.err())
+                .contains(
+                        "  at most 1 topic would have no writable queue\n",
+                        "warning: producers cannot send to at most 1 topic without b2\n");
+    }
+
+    @Test
+    void impact_of_a_member_is_undecided_until_the_others_of_its_group_register() throws Exception {
+        TestBroker[] group = {
+            broker(3, "bills"),
+            broker(3, "bills").id(1).addr("10.3.0.1:10911"),
+            broker(3, "bills").id(2).addr("10.3.0.2:10911")
+        };
+        daemon.register(group);
+        daemon.restart();
+
+        Result result = impact("b3/2");
+
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.out())
+                .contains("  cannot tell yet: another member of the same group has not registered since the start\n")
+                .doesNotContain("every topic");
+        assertThat(JSON.parseObject(impact("b3/2", "--json").out()))
+                .containsEntry("loss", true)
+                .containsEntry("doubt", "undecided");
+
+        daemon.register(group);
+
+        await().until(() -> impact("b3/2").exitCode() == 0);
+        assertThat(impact("b3/2").out()).contains("every topic would keep");
     }
 }
