@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionUsage {
     static final int TOPICS_MAX = 32_768;
     static final int MISSING_MAX = 32;
+    static final int OPTIONAL_MAX = 256;
 
     /** The longest name that Apache's clients permit. */
     static final int NAME_MAX = 255;
@@ -70,6 +71,9 @@ final class ConnectionUsage {
 
     /** The topics that existed when they were queried. */
     private final QueryTable topics = new QueryTable();
+
+    /** The names without a route that healthy clients query too. They matter only if the topic has had a route. */
+    private final QueryTable optionalNames = new QueryTable();
 
     /** The remaining bytes that all connections share. */
     private final AtomicLong budget;
@@ -150,6 +154,22 @@ final class ConnectionUsage {
         topics.put(query);
         if (batch == null && topics.size() == BATCH_FROM_TOPICS) {
             batch = new AtomicLongArray(BATCH_SIZE);
+        }
+    }
+
+    /** Records a query for an optional name without a route. Such names never displace other records. */
+    void recordOptionalMiss(long key, RequestHeader request, int now) {
+        long query = QueryTable.entry(key, now);
+        if (!topics.touch(query) && !optionalNames.touch(query) && identify(request, now)) {
+            addOptional(query);
+        }
+    }
+
+    private synchronized void addOptional(long query) {
+        if (connection != null && optionalNames.size() < OPTIONAL_MAX && resize(optionalNames.growth())) {
+            optionalNames.put(query);
+        } else {
+            droppedNames = true;
         }
     }
 
@@ -277,13 +297,15 @@ final class ConnectionUsage {
     /** Returns the entry of a topic, or 0 if there is none that counts. */
     long countedEntry(long key) {
         applyBatch();
-        long entry = topics.get(key);
+        long hit = topics.get(key);
+        long entry = hit != 0 ? hit : optionalNames.get(key);
         return counts(entry) ? entry : 0;
     }
 
     /** Returns whether the connection has queried a topic, even if the query does not count. */
     boolean hasQueried(String topic, long key) {
         return topics.get(key) != 0
+                || optionalNames.get(key) != 0
                 || allMisses().stream().anyMatch(miss -> miss.topic().equals(topic));
     }
 
@@ -291,6 +313,10 @@ final class ConnectionUsage {
     LongStream allEntries() {
         applyBatch();
         return topics.entries();
+    }
+
+    LongStream optionalEntries() {
+        return optionalNames.entries();
     }
 
     synchronized List<Misses> allMisses() {

@@ -5,10 +5,12 @@ import io.namesrv.server.request.usage.ConnectionUsage.Misses;
 import io.namesrv.server.route.incident.RemovedTopics;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The topics that some connections have queried at one server.
@@ -46,10 +48,13 @@ public record QueriedTopics(List<Topic> items, int connections, int closed, bool
             long nowMillis) {
         Map<Long, Long> unnamed = new HashMap<>();
         Map<String, Long> missed = new HashMap<>();
+        LongConsumer addEntry =
+                entry -> unnamed.merge(QueryTable.keyOf(entry), 1000L * QueryTable.age(entry, now), Math::min);
+        connections.forEach(usage -> usage.allEntries().forEach(addEntry));
+        // An optional name that no topic has had is not listed, and is no omission either.
+        Set<Long> hits = new HashSet<>(unnamed.keySet());
         for (ConnectionUsage usage : connections) {
-            usage.allEntries()
-                    .forEach(entry ->
-                            unnamed.merge(QueryTable.keyOf(entry), 1000L * QueryTable.age(entry, now), Math::min));
+            usage.optionalEntries().forEach(addEntry);
             for (Misses misses : usage.allMisses()) {
                 missed.merge(misses.topic(), nowMillis - misses.last(), Math::min);
             }
@@ -78,7 +83,7 @@ public record QueriedTopics(List<Topic> items, int connections, int closed, bool
                 connections.size(),
                 (int) connections.stream().filter(ConnectionUsage::isClosed).count(),
                 connections.stream().noneMatch(ConnectionUsage::hasDroppedQueries),
-                unnamed.size());
+                (int) unnamed.keySet().stream().filter(hits::contains).count());
     }
 
     /** Returns a copy with at most this many topics. */

@@ -133,7 +133,9 @@ public final class TopicUsage implements ConnectionListener {
         ConnectionUsage usage = connection.attachment(ConnectionUsage.class);
         if (usage != null && exists) {
             usage.recordHit(QueryTable.key(topic), request, now);
-        } else if (usage != null && !isOptional(topic)) {
+        } else if (usage != null && isOptional(topic)) {
+            usage.recordOptionalMiss(QueryTable.key(topic), request, now);
+        } else if (usage != null) {
             usage.recordMiss(topic, request, now, clock.millis());
         }
     }
@@ -315,11 +317,21 @@ public final class TopicUsage implements ConnectionListener {
                 .map(Misses::topic);
     }
 
+    /** Returns the addresses of the closed connections whose queries are still recorded. */
+    public Stream<String> closedClients() {
+        return connections.stream()
+                .filter(ConnectionUsage::isClosed)
+                .flatMap(usage -> Stream.ofNullable(usage.user()))
+                .map(Identity::address);
+    }
+
     /** Returns the clients that have queried a topic and are connected, or were in the last ten minutes. */
     public Clients clients(String topic) {
         long key = QueryTable.key(topic);
         boolean exists = exists(topic);
-        boolean complete = exists || (!isOptional(topic) && topic.length() <= ConnectionUsage.NAME_MAX);
+        boolean complete = exists || topic.length() <= ConnectionUsage.NAME_MAX;
+        Predicate<ConnectionUsage> hasDroppedName =
+                isOptional(topic) ? ConnectionUsage::hasDroppedQueries : ConnectionUsage::hasDroppedMisses;
         List<Client> clients = new ArrayList<>();
         List<String> oneOff = new ArrayList<>();
         int tools = 0;
@@ -327,7 +339,7 @@ public final class TopicUsage implements ConnectionListener {
             Identity user = usage.user();
             OptionalLong age = ageMillis(usage, topic, key);
             if (user == null || age.isEmpty()) {
-                complete &= !usage.hasDroppedTopics() && (exists || !usage.hasDroppedMisses());
+                complete &= !usage.hasDroppedTopics() && (exists || !hasDroppedName.test(usage));
                 tools += user != null && usage.hasQueried(topic, key) ? 1 : 0;
             } else if (usage.isOneOff()) {
                 oneOff.add(user.address());

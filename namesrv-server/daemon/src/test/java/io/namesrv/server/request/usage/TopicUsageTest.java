@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicUsageTest {
     private final AtomicLong millis = new AtomicLong();
@@ -132,6 +134,47 @@ class TopicUsageTest {
             advance(5);
         }
         assertThat(usage().missingTopics(any -> true).toList()).isEmpty();
+    }
+
+    private QueriedTopics topicsOf(DaemonConnection client) {
+        return usage().topicsOf(address(client), daemon.internals().removals().topics());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%RETRY%g", "%DLQ%g", "prod%%RETRY%g", "RMQ_SYS_TRACE_TOPIC"})
+    void lost_optional_topic_has_the_latest_query_of_each_client(String topic) throws IOException {
+        TestBroker lost = TestBroker.numbered(2).topics(new Topic(topic), new Topic("other"));
+        daemon.register(lost);
+        DaemonConnection early = connect();
+        query(early, topic);
+        daemon.request(lost.unregister());
+        daemon.awaitGroupRemoved(lost.name());
+        advance(30);
+        DaemonConnection late = connect();
+
+        query(early, topic, "%RETRY%never");
+        query(late, topic, "%RETRY%never");
+        advance(2);
+
+        QueriedTopics expected =
+                new QueriedTopics(List.of(new QueriedTopics.Topic(topic, false, true, 2000)), 1, 0, true, 0);
+        assertThat(List.of(topicsOf(early), topicsOf(late))).containsOnly(expected);
+        assertThat(usage().clients(topic).items()).extracting(Client::ageMillis).containsExactly(2000L, 2000L);
+        assertThat(usage().clients(topic).complete()).isTrue();
+    }
+
+    @Test
+    void too_many_optional_names_make_the_records_incomplete_but_displace_no_other_name() throws IOException {
+        DaemonConnection client = connect();
+        query(client, names("%RETRY%g", ConnectionUsage.OPTIONAL_MAX));
+        assertThat(topicsOf(client).complete()).isTrue();
+
+        query(client, "%RETRY%last", "ordres", "orders");
+
+        assertThat(topicsOf(client).complete()).isFalse();
+        assertThat(topicsOf(client).items()).map(QueriedTopics.Topic::topic).containsExactly("ordres", "orders");
+        assertThat(usage().clients("%RETRY%last").complete()).isFalse();
+        assertThat(usage().clients("unknown").complete()).isTrue();
     }
 
     @Test
