@@ -98,8 +98,8 @@ public final class AdminService implements AutoCloseable {
         String bindAddress = settings.get(ConfigKeys.ADMIN_BIND_ADDRESS);
         Set<String> hosts = new HashSet<>(settings.get(ConfigKeys.ADMIN_HOSTS));
         hosts.add(bindAddress);
-        AdminAuthorizer authorizer =
-                new AdminAuthorizer(hosts, token(settings), settings.get(ConfigKeys.ADMIN_WRITE_ENABLE));
+        AdminAuthorizer authorizer = new AdminAuthorizer(
+                hosts, token(settings), tokenSetting(settings), settings.get(ConfigKeys.ADMIN_WRITE_ENABLE));
         AdminHttpServer server = server(adminRouter, authorizer, "namesrv-admin");
         try {
             InetSocketAddress address = server.start(bindAddress, settings.get(ConfigKeys.ADMIN_PORT));
@@ -153,8 +153,13 @@ public final class AdminService implements AutoCloseable {
             throw new IOException(
                     "adminBindAddress: " + bindAddress + " (an address other than loopback requires adminToken)");
         }
-        String setting = settings.get(ConfigKeys.ADMIN_TOKEN_FILE).isPresent() ? "adminTokenFile" : "adminToken";
-        return token.map(BearerToken::new).flatMap(BearerToken::problem).map(cause -> setting + ": " + cause);
+        return token.map(BearerToken::new)
+                .flatMap(BearerToken::problem)
+                .map(cause -> tokenSetting(settings) + ": " + cause);
+    }
+
+    private static String tokenSetting(NamesrvConfig settings) {
+        return settings.get(ConfigKeys.ADMIN_TOKEN_FILE).isPresent() ? "adminTokenFile" : "adminToken";
     }
 
     private AdminHttpServer server(Router router, AdminAuthorizer authorizer, String thread) {

@@ -134,7 +134,7 @@ class ConsoleTextsTest {
                         .filter(Pattern.compile("^[A-Z][a-z]+\\b| [A-Za-z]{2}|[a-z]{2} ")
                                 .asPredicate())
                         .filter(text -> !text.matches("(mq(admin|broker|namesrv)|sleep) .*")))
-                .containsOnly("English", "Java", "Netty", "Bearer ", "adminToken ", "input, select, textarea");
+                .containsOnly("English", "Java", "Netty", "Bearer ", "input, select, textarea");
     }
 
     private static Map<String, String> translations(String file) throws IOException {

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.kv.KVConfigManager;
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.OlderPeer;
 import io.namesrv.server.support.Request;
+import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.server.support.TestDaemon;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The comparison of two name servers with different routes. */
 @Tag("browser")
@@ -169,5 +173,54 @@ class CompareBrowserTest {
         browser.awaitText("Denies access since");
 
         assertThat(browser.text("main")).doesNotContain("No response");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Missing data, Not all name servers respond, 1 difference", "zh-CN, 缺少的数据, 部分 NameServer 无响应, 1 处差异"
+    })
+    void dead_peer_is_no_difference(String language, String section, String without, String withOne) throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        daemon.with("comparePeers", peer.address() + ";" + third.address()).restart();
+        daemon.internals().repairNow();
+        third.stop();
+        browser.languages(language);
+        browser.open("#/compare");
+        browser.awaitText(section);
+        browser.awaitHeading(without);
+        Browser.eventually(() -> assertThat(browser.text("[data-key=gaps] a[href$=peer_unreachable]"))
+                .isNotEmpty());
+
+        daemon.request(Request.putKey("n", "k", "1"));
+        peer.request(Request.putKey("n", "k", "2"));
+
+        browser.awaitHeading(withOne);
+    }
+
+    @Test
+    void difference_does_not_lead_to_the_repair_of_another_one() throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        daemon.register(numbered(1), numbered(2).topics(new Topic("t2a").perm(4), new Topic("t2b")));
+        peer.register(numbered(1), numbered(2));
+        daemon.request(Request.of(RequestCode.WIPE_WRITE_PERM_OF_BROKER).with("brokerName", "b1"));
+
+        browser.open("#/compare");
+
+        String link = "li[data-key^='permission of %s'] a[href$=peer_drains_differ]";
+        browser.awaitText("permission of b2");
+        Browser.eventually(() -> assertThat(browser.text(link.formatted("b1"))).isEqualTo("What to do"));
+        assertThat(browser.text(link.formatted("b2"))).isEmpty();
+        assertThat(browser.text("li[data-key^='permission of b2'] summary")).isEqualTo("What to do");
+    }
+
+    @Test
+    void only_the_topic_is_a_link_if_it_has_the_name_of_its_broker() throws Exception {
+        browser.expectError("503 (Service Unavailable)");
+        daemon.register(master().topics(new Topic("t1"), new Topic("b1")));
+        peer.register(master().topics(new Topic("t1"), new Topic("b1").queues(8)));
+
+        browser.open("#/compare");
+
+        browser.awaitText("queues of b1");
+        assertThat(browser.text(".differences p:has(a[href='#/topic/b1'])")).isEqualTo("Topics: b1");
     }
 }

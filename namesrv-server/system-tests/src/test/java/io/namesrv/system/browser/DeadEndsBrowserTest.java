@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each search and each change leads to its result, in the language of the page. */
 @Tag("browser")
@@ -79,6 +81,28 @@ class DeadEndsBrowserTest {
         browser.click("[data-key=short] a");
 
         browser.awaitHeading("Client " + address);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Closed connections 1, Client", "zh-CN, 已关闭的连接 1, 客户端"})
+    void filter_of_clients_leads_to_a_client_that_has_exited(String language, String closed, String heading)
+            throws Exception {
+        daemon.register(TestBroker.master());
+        DaemonConnection client = daemon.connect();
+        int port = client.localPort();
+        client.request(Request.route("t1"));
+        client.close();
+        browser.languages(language);
+
+        browser.open("#/connections?q=192.0.2.1");
+        Browser.eventually(
+                () -> assertThat(browser.text("main a[href^='#/client/']")).isEqualTo("192.0.2.1"));
+        browser.go("#/connections?q=:" + port);
+        browser.awaitText(closed);
+        browser.click("[data-key=closedClients] a");
+
+        browser.awaitHeading(heading + " 127.0.0.1:" + port);
+        assertThat(browser.text("td:first-child")).isEqualTo("t1");
     }
 
     @Test

@@ -161,7 +161,7 @@ class IncidentBrowserTest {
 
         browser.go("#/topics?q=only");
 
-        browser.awaitText("No matching topic has a route.", "Topics without a route 30");
+        assertThat(browser.text("td .error").lines()).hasSize(30).containsOnly("Route lost");
     }
 
     @Test
@@ -190,7 +190,8 @@ class IncidentBrowserTest {
 
         assertNumber("#/", "h1", "(\\d+) topics", unavailableTopics);
         assertNumber("#/checks", ".card[data-key=topic_unavailable] h2", "(\\d+) topics", unavailableTopics);
-        assertNumber("#/topics?q=only", "[data-key=topicsWithoutRoute] h2", "(\\d+)", unavailableTopics);
+        assertRows("#/topics", "td .error", unavailableTopics);
+        assertRows("#/topics?q=only", "td .error", unavailableTopics);
         assertRows("#/client/127.0.0.1", "td .error", unavailableTopics);
         assertThat(browser.text("tbody")).doesNotContain("Missing");
 

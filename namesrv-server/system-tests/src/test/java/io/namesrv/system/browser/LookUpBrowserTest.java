@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** Filters, pagers and the links between pages, and the facts that these pages must not hide. */
@@ -201,6 +203,52 @@ class LookUpBrowserTest {
         browser.awaitHeading("Brokers");
     }
 
+    @ParameterizedTest
+    @CsvSource({"en, Did you mean broker-a?, Not found", "zh-CN, 是否要找 broker-a？, 未找到"})
+    void page_of_a_mistyped_broker_has_a_heading_and_leads_to_the_similar_one(
+            String language, String suggestion, String notFound) throws Exception {
+        browser.expectError("404 (Not Found)");
+        daemon.register(master().name("broker-a"));
+        browser.languages(language);
+        browser.open("#/broker/gone");
+        browser.awaitHeading("gone");
+        assertThat(browser.text("main")).doesNotContain("/api/");
+        for (String address : List.of("#/impact/gone", "#/check/none")) {
+            browser.go(address);
+            browser.awaitHeading(notFound);
+        }
+
+        browser.go("#/broker/brokera");
+        browser.awaitText(suggestion);
+        browser.click("main a.name");
+
+        browser.awaitHeading("broker-a");
+    }
+
+    @Test
+    void read_queues_of_a_write_only_group_do_not_count() throws Exception {
+        daemon.register(master(), numbered(2).topics(new Topic("t1").perm(2), new Topic("t3").perm(2)));
+
+        browser.open("#/topics");
+
+        Browser.eventually(
+                () -> assertThat(browser.text("[data-label='Read queues']").lines())
+                        .containsExactly("4 of 8", "4", "0 of 4"));
+    }
+
+    @Test
+    void groups_of_a_topic_are_ordered_by_name() throws Exception {
+        for (int number : List.of(10, 2, 100, 31, 3)) {
+            daemon.register(numbered(number).topics(new Topic("t1"), new Topic("t2")));
+        }
+
+        browser.open("#/topic/t1");
+
+        Browser.eventually(() -> assertThat(
+                        browser.text("[aria-label=Queues] td:first-child").lines())
+                .containsExactly("b2", "b3", "b10", "b31", "b100"));
+    }
+
     @Test
     void topics_can_be_sorted_on_a_phone() throws Exception {
         daemon.register(master());
@@ -322,8 +370,9 @@ class LookUpBrowserTest {
 
         assertFound("#/topics", "b2", "[data-key=brokers] a", "b2");
         assertFound("#/topics", "127.0.0.1", "a[href^='#/client/']", "127.0.0.1");
-        assertFound("#/topics", "2a", "[data-key=topicsWithoutRoute] a", "t2a\nt2a-typo");
-        browser.click("[data-key=topicsWithoutRoute] a");
+        assertFound("#/topics", "2a", "[data-key=topicsWithoutRoute] li", "t2a-typo Missing");
+        assertThat(browser.text("tbody td:nth-child(-n+2)")).isEqualTo("t2a\nRoute lost b2 shut down");
+        browser.click("tbody a");
 
         browser.awaitHeading("t2a");
         browser.awaitText("Producers cannot send to t2a");

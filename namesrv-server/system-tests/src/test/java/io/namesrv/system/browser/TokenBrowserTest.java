@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.TestDaemon;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The token dialog of a server with an {@code adminToken}. */
@@ -85,5 +89,22 @@ class TokenBrowserTest {
         browser.click("#notice button");
         browser.press("s e crét", Keys.ENTER);
         browser.awaitHeading("This server is healthy");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, Enter the content of the file", "zh-CN, 文件的内容"})
+    void dialog_names_the_setting_that_is_in_use(String language, String text) throws Exception {
+        browser.expectError("401 (Unauthorized)");
+        browser.expectError("net::ERR_");
+        browser.languages(language);
+        browser.open("#/health");
+        Browser.eventually(() -> assertThat(browser.text("dialog label")).isEqualToIgnoringWhitespace("adminToken"));
+        Path file = Files.writeString(daemon.home().resolve("token"), "from the file\n");
+        daemon.with("adminTokenFile", file).restart();
+
+        browser.open("#/health");
+
+        browser.awaitText(text);
+        assertThat(browser.text("dialog label")).isEqualToIgnoringWhitespace("adminTokenFile");
     }
 }

@@ -153,9 +153,8 @@ class TopicStatesBrowserTest {
                 .endsWith("healthy", "restored");
         browser.go("#/topics");
         for (Expected expected : TOPICS) {
-            boolean hasRoute =
-                    !expected.state().equals("lost") && !expected.state().equals("deleted");
-            assertThat(cell(expected.topic(), 2)).isEqualTo(hasRoute ? text.apply(expected) : "");
+            boolean isListed = !expected.state().equals("deleted");
+            assertThat(cell(expected.topic(), 2)).isEqualTo(isListed ? text.apply(expected) : "");
             assertThat(cell(expected.topic(), 4).equals("4"))
                     .as("write queues of %s", expected)
                     .isEqualTo(expected.acceptsSends());

@@ -5,9 +5,14 @@ import io.namesrv.server.admin.http.AdminRequest;
 import io.namesrv.server.admin.http.AdminResponse;
 import io.namesrv.server.admin.http.Router;
 import io.namesrv.server.json.TruncatedNames;
+import io.namesrv.server.observe.doctor.TopicSends;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.route.incident.LostBrokers.LostBroker;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The endpoint that finds the known names that the list of topics lacks. */
@@ -18,16 +23,25 @@ public final class SearchEndpoint {
      * The first matching names of each kind.
      *
      * @param topicsWithoutRoute the topics that were removed, and the names that clients have queried in vain
+     * @param topicStates the state of each listed topic, as in {@link TopicSends.Sends}
      * @param brokers the registered and the lost groups in which the name or the address of a broker matches
+     * @param closedClients the addresses of the closed connections whose queries this server still knows
      */
-    record Matches(TruncatedNames topicsWithoutRoute, TruncatedNames brokers, TruncatedNames clusters) {}
+    record Matches(
+            TruncatedNames topicsWithoutRoute,
+            Map<String, String> topicStates,
+            TruncatedNames brokers,
+            TruncatedNames clusters,
+            TruncatedNames closedClients) {}
 
     private record Broker(String cluster, String name, String address) {}
 
     private final ClusterSources sources;
+    private final CurrentSends sends;
 
-    public SearchEndpoint(ClusterSources sources) {
-        this.sources = sources;
+    public SearchEndpoint(CurrentSends sends) {
+        this.sources = sends.sources();
+        this.sends = sends;
     }
 
     public void addTo(Router router) {
@@ -40,17 +54,30 @@ public final class SearchEndpoint {
                         sources.routes().brokers().stream().map(SearchEndpoint::ofRegistered),
                         sources.removals().brokers().list().stream().map(SearchEndpoint::ofLost))
                 .toList();
-        Stream<String> topics = Stream.concat(
+        Predicate<String> isListed = TopicEndpoints.isTrue(request, "withLost")
+                ? new LostTopics(sources.removals(), Optional.empty())::contains
+                : _ -> false;
+        TruncatedNames topics = first(Stream.concat(
                         sources.removals().topics().names().stream(),
                         sources.usage().missedNames())
                 .filter(name -> filter.matches(Stream.of(name)))
-                .filter(name -> sources.routes().topic(name).isEmpty());
+                .filter(name ->
+                        !isListed.test(name) && sources.routes().topic(name).isEmpty()));
         return AdminResponse.json(new Matches(
-                first(topics),
+                topics,
+                statesOf(topics.items()),
                 first(brokers.stream()
                         .filter(broker -> filter.matches(Stream.of(broker.name(), broker.address())))
                         .map(Broker::name)),
-                first(brokers.stream().map(Broker::cluster).filter(name -> filter.matches(Stream.of(name))))));
+                first(brokers.stream().map(Broker::cluster).filter(name -> filter.matches(Stream.of(name)))),
+                first(sources.usage().closedClients().filter(address -> filter.matches(Stream.of(address))))));
+    }
+
+    private Map<String, String> statesOf(List<String> topics) {
+        TopicSends current = sends.get();
+        Map<String, String> states = new TreeMap<>();
+        topics.forEach(topic -> states.put(topic, current.of(topic).state()));
+        return states;
     }
 
     private static Broker ofRegistered(BrokerLiveInfo broker) {

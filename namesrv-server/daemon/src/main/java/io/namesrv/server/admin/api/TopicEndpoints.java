@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The endpoints for topics and their routes. */
 public final class TopicEndpoints {
@@ -53,12 +54,18 @@ public final class TopicEndpoints {
             "brokers", Comparator.comparingInt(topic -> topic.state().queues().size()),
             "changedAt", Comparator.comparingLong(topic -> topic.state().version()));
 
-    /** A topic in the list. {@code brokers} is the number of its broker groups. */
+    /**
+     * A topic in the list.
+     *
+     * @param brokers the number of its broker groups
+     * @param readableQueues the number of the {@code readQueues} that consumers can read
+     */
     public record Summary(
             String topic,
             int brokers,
             int writeQueues,
             int readQueues,
+            int readableQueues,
             String perm,
             String kind,
             long version,
@@ -168,13 +175,16 @@ public final class TopicEndpoints {
                     .thenApplyAsync(names -> topicsAmong(request, names), request.eventLoop());
         }
         RouteTableCopy copy = tables.get();
-        TopicPage page = pageOf(request, matching(request, copy.topics()), Optional.empty());
+        List<TopicListItem> topics = matching(request, copy.topics());
+        if (isTrue(request, "withLost")) {
+            LostTopics lost = new LostTopics(sources.removals(), brokerOf(request));
+            topics = Stream.concat(lost.withoutRoute(copy, TextFilter.of(request)), topics.stream())
+                    .toList();
+        }
+        TopicPage page = pageOf(request, topics, Optional.empty());
         // The ID changes with a restart, after which version numbers can repeat. An outage changes no version.
-        String tag = "\"" + sources.usage().id() + "-" + copy.version() + "-"
-                + Integer.toHexString(page.page().items().stream()
-                        .map(Summary::sends)
-                        .toList()
-                        .hashCode()) + "\"";
+        String tag =
+                "\"" + sources.usage().id() + "-" + copy.version() + "-" + Integer.toHexString(page.hashCode()) + "\"";
         AdminResponse response = request.matchesEtag(tag) ? AdminResponse.notModified() : AdminResponse.json(page);
         return CompletableFuture.completedFuture(response.with("ETag", tag));
     }
@@ -186,7 +196,7 @@ public final class TopicEndpoints {
         return AdminResponse.json(pageOf(request, matching(request, topics), Optional.empty()));
     }
 
-    private static boolean isTrue(AdminRequest request, String parameter) {
+    static boolean isTrue(AdminRequest request, String parameter) {
         return request.choice(parameter, List.of(true, false), String::valueOf).orElse(false);
     }
 
@@ -247,7 +257,8 @@ public final class TopicEndpoints {
                 "broker",
                 "unused",
                 "oneOff",
-                "inDoubt");
+                "inDoubt",
+                "withLost");
         return new TopicPage(page, kinds, unused);
     }
 
@@ -257,8 +268,7 @@ public final class TopicEndpoints {
      */
     private List<TopicListItem> matching(AdminRequest request, List<TopicListItem> topics) {
         TextFilter filter = TextFilter.of(request);
-        Optional<String> broker = request.parameter("broker")
-                .map(typed -> sources.routes().membersOfGroup(typed).isEmpty() ? UserText.strip(typed) : typed);
+        Optional<String> broker = brokerOf(request);
         if (!request.has("q") && broker.isEmpty()) {
             return topics;
         }
@@ -266,6 +276,11 @@ public final class TopicEndpoints {
                 .filter(topic -> filter.matches(topic.lowerName()))
                 .filter(topic -> broker.isEmpty() || topic.isOn(broker.get()))
                 .toList();
+    }
+
+    private Optional<String> brokerOf(AdminRequest request) {
+        return request.parameter("broker")
+                .map(typed -> sources.routes().membersOfGroup(typed).isEmpty() ? UserText.strip(typed) : typed);
     }
 
     private Summary toSummary(TopicListItem listed, TopicSends current) {
@@ -281,6 +296,7 @@ public final class TopicEndpoints {
                 topic.queues().size(),
                 writeQueues,
                 readQueues,
+                topic.queues().stream().mapToInt(current.rules()::readQueues).sum(),
                 publishedPerm(topic.topic()),
                 listed.kind().label(),
                 topic.version(),

@@ -23,10 +23,11 @@ public final class AdminAuthorizer {
     /**
      * Allows read requests with any {@code Host} header. Used for the metrics port, which exposes no sensitive data.
      */
-    public static final AdminAuthorizer UNRESTRICTED = new AdminAuthorizer(Set.of(), Optional.empty(), false);
+    public static final AdminAuthorizer UNRESTRICTED = new AdminAuthorizer(Set.of(), Optional.empty(), "", false);
 
     private final Set<String> hosts;
     private final Optional<BearerToken> token;
+    private final String tokenSetting;
     private final boolean writeEnabled;
 
     /**
@@ -34,11 +35,13 @@ public final class AdminAuthorizer {
      *
      * @param hosts the names and addresses that the {@code Host} header may contain besides loopback; empty to allow all
      * @param token the required token; empty if none is required
+     * @param tokenSetting the name of the setting that provides the token
      * @param writeEnabled whether requests that change something are allowed; they also require a token
      */
-    public AdminAuthorizer(Set<String> hosts, Optional<String> token, boolean writeEnabled) {
+    public AdminAuthorizer(Set<String> hosts, Optional<String> token, String tokenSetting, boolean writeEnabled) {
         this.hosts = hosts.stream().map(AdminAuthorizer::canonicalHost).collect(Collectors.toUnmodifiableSet());
         this.token = token.map(BearerToken::new);
+        this.tokenSetting = tokenSetting;
         this.writeEnabled = writeEnabled;
     }
 
@@ -110,11 +113,12 @@ public final class AdminAuthorizer {
 
     void authorizeToken(HttpHeaders headers) {
         if (token.isPresent() && !token.get().matches(headers.get(HttpHeaderNames.AUTHORIZATION, ""))) {
+            // The console labels its token dialog with the value of the hint.
             throw new AdminException(
                     HttpResponseStatus.UNAUTHORIZED,
                     "unauthorized",
                     Phrase.of("authentication required"),
-                    Phrase.of("send the adminToken of this server as Authorization: Bearer TOKEN"));
+                    Phrase.of("send the token from {} as Authorization: Bearer TOKEN", tokenSetting));
         }
     }
 
@@ -129,7 +133,7 @@ public final class AdminAuthorizer {
             throw AdminException.forbidden(
                     "read_only",
                     Phrase.of("changes are disabled"),
-                    Phrase.of("set adminWriteEnable=true and adminToken"));
+                    Phrase.of("set adminWriteEnable=true and {}", tokenSetting));
         }
         String type = headers.get(HttpHeaderNames.CONTENT_TYPE, "");
         int end = type.indexOf(';');

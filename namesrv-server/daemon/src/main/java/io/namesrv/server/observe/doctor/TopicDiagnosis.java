@@ -91,7 +91,7 @@ final class TopicDiagnosis {
     }
 
     boolean isReadable(TopicQueueEntry entry) {
-        return rules.hasMember(entry.brokerName()) && allowsReads(entry.declared());
+        return rules.readQueues(entry) > 0;
     }
 
     boolean isLacking(TopicQueueEntry entry) {

@@ -1,6 +1,7 @@
 package io.namesrv.server.observe.doctor;
 
 import io.namesrv.core.data.BrokerData;
+import io.namesrv.core.data.MasterAddress;
 import io.namesrv.core.data.Omission;
 import io.namesrv.core.data.PermName;
 import io.namesrv.core.data.QueueData;
@@ -15,6 +16,7 @@ import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.doctor.source.OutageFinder;
 import io.namesrv.server.observe.layout.GroupState;
 import io.namesrv.server.observe.layout.GroupStates;
+import io.namesrv.server.observe.layout.Outage;
 import io.namesrv.server.observe.layout.SendRules;
 import io.namesrv.server.observe.layout.SendState;
 import io.namesrv.server.route.incident.RememberedGroup;
@@ -51,6 +53,7 @@ public final class TopicSends {
      *
      * @param state {@code IN_SERVICE} if only this topic is read-only
      * @param clause starts with the name of the group
+     * @param since {@link Instant#MAX} if the start is unknown
      */
     record Obstacle(String cluster, QueueData queues, GroupState state, Phrase clause, Instant since) {
 
@@ -119,7 +122,10 @@ public final class TopicSends {
         if (state == SendState.READ_ONLY && lost.stream().anyMatch(row -> ClusterBalance.isActive(row.queues()))) {
             state = SendState.LOST;
         }
-        List<Phrase> clauses = new ArrayList<>();
+        List<Phrase> clauses = new ArrayList<>(describeReductions(topic, queues));
+        if (state.acceptsSends() && !clauses.isEmpty()) {
+            state = SendState.REDUCED;
+        }
         int writeQueues = 0;
         for (TopicQueueEntry entry : queues) {
             SendState ofGroup = rules.stateOf(topic, entry);
@@ -133,15 +139,36 @@ public final class TopicSends {
                 state.label(), clauses.isEmpty() ? Optional.empty() : Optional.of(Phrase.join(clauses)), writeQueues);
     }
 
-    private List<TopicQueueEntry> queuesOf(String topic) {
+    private List<Phrase> describeReductions(String topic, List<TopicQueueEntry> queues) {
+        return expectedOf(topic).byTopic().getOrDefault(topic, List.of()).stream()
+                .flatMap(earlier ->
+                        ExpectedQueues.reducedOf(queues, earlier)
+                                .map(current -> describeReduction(current, earlier))
+                                .stream())
+                .toList();
+    }
+
+    private static Phrase describeReduction(TopicQueueEntry current, TopicQueueEntry earlier) {
+        int remaining = current.declared().readQueueNums();
+        int previous = earlier.declared().readQueueNums();
+        return remaining < previous
+                ? Phrase.of("{} has only {} of its {} earlier read queues", current.brokerName(), remaining, previous)
+                : Phrase.of("{} no longer has its earlier message type", current.brokerName());
+    }
+
+    private ExpectedQueues expectedOf(String topic) {
         if (lackingGroups == null) {
             lackingGroups = sources.removals().remembered().groups().stream()
                     .filter(RememberedGroup::lacksTopics)
                     .toList();
         }
+        return ExpectedQueues.ofTopic(lackingGroups, topic);
+    }
+
+    private List<TopicQueueEntry> queuesOf(String topic) {
         List<TopicQueueEntry> queues =
                 sources.routes().topic(topic).map(TopicState::queues).orElse(List.of());
-        return withAwaited(topic, ExpectedQueues.ofTopic(lackingGroups, topic).addTo(topic, queues, states));
+        return withAwaited(topic, expectedOf(topic).addTo(topic, queues, states));
     }
 
     /** Marks the queues that a returned master has not registered yet. They are no error, but get no all-clear either. */
@@ -266,13 +293,14 @@ public final class TopicSends {
             return new Obstacle(cluster, entry.declared(), GroupState.READ_ONLY, clause, Instant.MAX);
         } else if (!rules.hasMaster(group)
                 || (whileMasterRuns == SendState.DRAINED && states.of(group) == GroupState.UNRESPONSIVE)) {
-            return new Obstacle(cluster, entry.declared(), states.of(group), describeFailure(group), Instant.MAX);
+            Instant since = sendsFailSince(entry.declared(), Instant.MAX);
+            return new Obstacle(cluster, entry.declared(), states.of(group), describeFailure(group), since);
         }
         GroupState state = switch (whileMasterRuns) {
             case GROUP_READ_ONLY -> GroupState.READ_ONLY;
             case DRAINED -> GroupState.DRAINED;
             case WRITABLE, AT_RISK, LACKING, READ_ONLY -> GroupState.IN_SERVICE;
-            case RESTORED, UNRESPONSIVE, WITHOUT_MASTER, LOST, DELETED, MISSING ->
+            case RESTORED, REDUCED, UNRESPONSIVE, WITHOUT_MASTER, LOST, DELETED, MISSING ->
                 throw new IllegalStateException("not a state of a running master: " + whileMasterRuns);
         };
         return new Obstacle(cluster, entry.declared(), state, describe(entry, whileMasterRuns), Instant.MAX);
@@ -281,9 +309,19 @@ public final class TopicSends {
     private Obstacle obstacleOf(RemovedQueues row) {
         String group = row.queues().brokerName();
         GroupState state = states.of(group);
+        Instant since = sendsFailSince(row.queues(), row.at());
         return state == GroupState.CUT_OFF || state == GroupState.REJECTED
-                ? new Obstacle(row.cluster(), row.queues(), state, describeFailure(group), row.at())
-                : new Obstacle(row.cluster(), row.queues(), GroupState.LOST, describe(row), row.at());
+                ? new Obstacle(row.cluster(), row.queues(), state, describeFailure(group), since)
+                : new Obstacle(row.cluster(), row.queues(), GroupState.LOST, describe(row), since);
+    }
+
+    /** Sends fail with the master, although a slave can keep its queues in the routes for much longer. */
+    private Instant sendsFailSince(QueueData queues, Instant latest) {
+        return states.outageOf(queues.brokerName())
+                .filter(outage -> outage.id() == MasterAddress.ID && ClusterBalance.isActive(queues))
+                .map(Outage::since)
+                .filter(latest::isAfter)
+                .orElse(latest);
     }
 
     private Phrase describe(TopicQueueEntry entry, SendState state) {
@@ -296,7 +334,8 @@ public final class TopicSends {
             case GROUP_READ_ONLY -> Phrase.of("{} is read-only (brokerPermission)", group);
             case READ_ONLY -> describeOwnLimit(entry);
             case UNRESPONSIVE, WITHOUT_MASTER, LOST -> describeFailure(group);
-            case WRITABLE, DELETED, MISSING -> throw new IllegalArgumentException("no obstacle of a group: " + state);
+            case WRITABLE, REDUCED, DELETED, MISSING ->
+                throw new IllegalArgumentException("no obstacle of a group: " + state);
         };
     }
 

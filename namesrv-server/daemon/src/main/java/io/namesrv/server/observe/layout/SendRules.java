@@ -53,7 +53,7 @@ public final class SendRules {
         return withMaster.contains(group);
     }
 
-    public boolean hasMember(String group) {
+    private boolean hasMember(String group) {
         return withMember.contains(group);
     }
 
@@ -162,6 +162,13 @@ public final class SendRules {
         return isOrdered(topic)
                 ? isInOrderConf(topic, entry.brokerName())
                 : states.targetOf(entry).getsSends(entry) && !isWriteStopped(entry.brokerName());
+    }
+
+    /** Returns the number of these queues that consumers can read, at the master or at a slave. */
+    public int readQueues(TopicQueueEntry entry) {
+        return hasMember(entry.brokerName()) && (entry.declared().perm() & PermName.READ) != 0
+                ? entry.declared().readQueueNums()
+                : 0;
     }
 
     /** Returns the number of queues that accept the sends of a topic while their master runs. */

@@ -10,23 +10,25 @@ public enum SendState implements Labeled {
     WRITABLE(0),
     /** The master is only restored, and this server has not heard it since its start. */
     RESTORED(1),
+    /** Queues accept sends, but a master has returned with fewer read queues of the topic, or without its message type. */
+    REDUCED(2),
     /** Producers get queues whose sends can fail, beside any working ones. */
-    AT_RISK(2),
+    AT_RISK(3),
     /** The master is in the routes, but does not respond. */
-    UNRESPONSIVE(3),
+    UNRESPONSIVE(4),
     /** The master runs, but does not have the topic. */
-    LACKING(4),
-    DRAINED(5),
+    LACKING(5),
+    DRAINED(6),
     /** The master declares no topic as writable ({@code brokerPermission}). */
-    GROUP_READ_ONLY(6),
-    WITHOUT_MASTER(7),
+    GROUP_READ_ONLY(7),
+    WITHOUT_MASTER(8),
     /** The group has left the routes of this server. */
-    LOST(8),
+    LOST(9),
     /** The topic itself has no write permission or no write queue. */
-    READ_ONLY(9),
-    DELETED(10),
+    READ_ONLY(10),
+    DELETED(11),
     /** This server has never had the topic, or has forgotten it. */
-    MISSING(11);
+    MISSING(12);
 
     private final int rank;
 
@@ -46,6 +48,6 @@ public enum SendState implements Labeled {
 
     /** Returns whether nothing is known to fail. */
     public boolean acceptsSends() {
-        return this == WRITABLE || this == RESTORED;
+        return this == WRITABLE || this == RESTORED || this == REDUCED;
     }
 }

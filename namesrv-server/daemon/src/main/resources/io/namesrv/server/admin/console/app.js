@@ -157,12 +157,17 @@ function showTokenDialog(rejected) {
     setToken(input.value);
     openPage();
   };
+  const setting = connection.error.hintPhrase.values[0].text;
   const form = h.form(
     {onsubmit},
     h.h2({id: 'token'}, t`Token required`),
-    h.p(t`Enter the value of this setting of the name server.`),
+    h.p(
+      setting === 'adminTokenFile'
+        ? t`Enter the content of the file that this setting of the name server names.`
+        : t`Enter the value of this setting of the name server.`,
+    ),
     rejected && h.p({role: 'alert'}, badge('error', t`Invalid token.`)),
-    h.label('adminToken ', input),
+    h.label(setting, ' ', input),
     h.button(t`Sign in`),
   );
   const dialog = h.dialog({'aria-labelledby': 'token', onclose: () => dialog.remove()}, form);

@@ -54,7 +54,7 @@ const COLUMNS = [
   [t`Group`, broker => groupBadge(broker) || t`In service`],
   [t`Last seen`, lastSeen, 'n'],
   [t`Topics`, broker => !broker.removal && topicCount(broker), 'n'],
-  [t`Clients can send`, broker => (broker.id === 0 ? groupAnswer(broker) : t`no`)],
+  [t`Clients can send`, broker => (broker.id === 0 ? groupAnswer(broker) : t`no`), 'wrap'],
 ];
 
 const brokerTable = brokers => table(t`Brokers`, brokers, broker => broker.key, COLUMNS);

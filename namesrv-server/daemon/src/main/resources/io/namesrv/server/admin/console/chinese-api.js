@@ -144,9 +144,9 @@ export const CHINESE_API = {
   'see docs/admin.md for all paths': '全部路径见 docs/admin.md',
   'see docs/checks.md': '参见 docs/zh-CN/checks.md',
   'see the log of the server': '详见本节点的日志',
-  'send the adminToken of this server as Authorization: Bearer TOKEN':
-    '请在 Authorization 请求头中以 Bearer 方式发送本节点的 adminToken',
-  'set adminWriteEnable=true and adminToken': '请设置 adminWriteEnable=true 和 adminToken',
+  'send the token from {} as Authorization: Bearer TOKEN':
+    '请在 Authorization 请求头中以 Bearer 方式发送 {0} 提供的令牌',
+  'set adminWriteEnable=true and {}': '请设置 adminWriteEnable=true 和 {0}',
   'set comparePeers to the other name servers, or run mqnamesrv compare':
     '请在 comparePeers 中列出其他节点，或执行 mqnamesrv compare',
   'set nsaddrList, nsaddrFile or nsaddrDns': '请设置 nsaddrList、nsaddrFile 或 nsaddrDns',

@@ -49,12 +49,9 @@ export const CHINESE_DIAGNOSES = {
     'Proxy 只从主题的某一个 Broker 获取消息类型，并拒绝其他类型的消息。',
   'Choose the right type, and set it on the other groups with mqadmin updateTopic -a +message.type=TYPE. Also give their present -r, -w and -p, or mqadmin resets them.':
     '确定正确的类型，并用 mqadmin updateTopic -a +message.type=TYPE 在其余各组上设置。请同时给出它们当前的 -r、-w 和 -p，否则 mqadmin 会重置这些值。',
-  '{} has different message types: {}.':
-    '{0} 的消息类型不一致：{1}。',
-  '{} on {}':
-    '{1} 上为 {0}',
-  'No command for {}: its groups have different message types.':
-    '没有针对 {0} 的命令：它在各组上的消息类型不一致。',
+  '{} has different message types: {}.': '{0} 的消息类型不一致：{1}。',
+  '{} on {}': '{1} 上为 {0}',
+  'No command for {}: its groups have different message types.': '没有针对 {0} 的命令：它在各组上的消息类型不一致。',
   'No command for {}: updateTopic would clear its order flag, or change its order configuration.':
     '没有针对 {0} 的命令：updateTopic 会清除它的顺序标志，或改变它的顺序消息配置。',
   'No command for {} on {}: repair write_queues_exceed_read first.':
@@ -65,8 +62,7 @@ export const CHINESE_DIAGNOSES = {
     '没有命令设置 {0} 的顺序标志，因为 updateTopic -o 会改变它的顺序消息配置。',
   'Use mqadmin 5.0.0 or later, because earlier releases lack -a.':
     '请使用 5.0.0 或更高版本的 mqadmin，因为更早的版本没有 -a。',
-  '{} Queues on {} are not yet open for writing.':
-    '{0}{1} 上的队列尚未开放写入。',
+  '{} Queues on {} are not yet open for writing.': '{0}{1} 上的队列尚未开放写入。',
   'An order configuration is malformed. The command replaces it with the valid value of the other name servers. If there is no command, run mqadmin updateOrderConf with the right value.':
     '有一个顺序消息配置格式错误。该命令会用其他节点上的有效值替换它。如果没有给出命令，请用正确的值执行 mqadmin updateOrderConf。',
   'The topic fails with its broker. Automatically created topics often end up like this.':
@@ -288,6 +284,8 @@ export const CHINESE_DIAGNOSES = {
   'Producers cannot send to {}: it is read-only, which its master has not confirmed.':
     '生产者无法向 {0} 发送消息：该主题是只读的，但这一点未经 Master 确认。',
   '{} stopped registering it': '{0} 不再注册该主题',
+  '{} has only {} of its {} earlier read queues': '{0} 的读队列只剩 {1} 个，此前有 {2} 个',
+  '{} no longer has its earlier message type': '{0} 上该主题此前的消息类型已丢失',
   '{} {}': '{0}（{1}）',
   '{} is only on {}, although cluster {} has more broker groups.': '{0} 只在 {1} 上，而集群 {2} 还有其他 Broker 组。',
   'Clients get no route for {}: this name server rejects route queries for another {} s (needWaitForService).':

@@ -6,6 +6,7 @@ import {
   duration,
   h,
   hint,
+  list,
   nameList,
   number,
   okBadge,
@@ -16,24 +17,39 @@ import {
   url,
 } from './dom.js';
 import {t} from './language.js';
-import {problems} from './problems.js';
-
-/** The checks that can have the repair for a kind of difference. */
-const REPAIRS = {
-  UNANSWERED: ['peer_unreachable'],
-  CLUSTER: ['peer_brokers_differ', 'server_without_brokers'],
-  BROKER: ['peer_brokers_differ', 'server_without_brokers'],
-  BROKER_ADDRESS: ['peer_brokers_differ'],
-  BROKER_CLUSTER: ['peer_brokers_differ'],
-  TOPIC: ['peer_topics_differ'],
-  PERM: ['peer_drains_differ'],
-  KV: ['peer_keys_differ'],
-  DRAIN: ['peer_drains_differ'],
-  SETTING: ['peer_settings_differ'],
-};
+import {groupOf, problems} from './problems.js';
 
 /** Sticky drains are stored as key/value settings, but have their own repair. */
-const STICKY_DRAIN = /^(namespace )?WRITE_PERM_WIPED(\/|$)/;
+const STICKY_DRAINS = 'WRITE_PERM_WIPED';
+
+const hasWord = (text, word) => text.split(/[\s,()]+/).some(part => groupOf(part) === word);
+
+const isAboutGroup = ({what}, {groups}) => groups.some(group => hasWord(what, group));
+
+/** A difference is about one key, or about a whole namespace that a server lacks. */
+const isAboutKey = ({what}, key) => what === key || what.match(/^namespace (.*)/)?.[1] === key.split('/')[0];
+
+const BROKER_REPAIRS = {
+  peer_brokers_differ: isAboutGroup,
+  server_without_brokers: ({said}) => Object.values(said)[0] === 'missing', // the first server is this one
+};
+
+/** The checks that can have the repair for a kind of difference, with the test whether a finding is about it. */
+const REPAIRS = {
+  UNANSWERED: {peer_unreachable: ({said}, {object}) => object in said},
+  CLUSTER: BROKER_REPAIRS,
+  BROKER: BROKER_REPAIRS,
+  BROKER_ADDRESS: {peer_brokers_differ: isAboutGroup},
+  BROKER_CLUSTER: {peer_brokers_differ: isAboutGroup},
+  TOPIC: {peer_topics_differ: ({names}, {object}) => names.includes(object)},
+  PERM: {peer_drains_differ: isAboutGroup},
+  KV: {peer_keys_differ: (difference, {object}) => isAboutKey(difference, object)},
+  DRAIN: {peer_drains_differ: (difference, {object}) => isAboutKey(difference, `${STICKY_DRAINS}/${object}`)},
+  SETTING: {peer_settings_differ: ({what}, {object}) => hasWord(what, object)},
+};
+
+/** The API lists the data that a server did not return among the differences, although nothing was compared. */
+const isGap = ({kind}) => kind === 'UNANSWERED';
 
 /** A server differs if it lacks an entry, or if the servers that have the entry disagree and most have another value. */
 function differs(server, {said}) {
@@ -52,12 +68,13 @@ export const failedServer = ({denies, since}) => [
 ];
 
 /** `now` is the result of the latest poll of the server, which is much more frequent than a comparison. */
-function serverState({server, answers, brokers}, {differences, at}, now) {
+function serverState({server, answers, brokers}, {differences, gaps, at}, now) {
   if (now?.responds === false) return failedServer(now);
   if (!answers && Date.parse(now?.since) > Date.parse(at)) return badge('muted', t`Responds again, not compared yet`);
   if (!answers) return badge('warn', t`No data`);
   if (brokers === 0) return badge('warn', t`No brokers`);
-  return differences.some(difference => differs(server, difference)) ? badge('warn', t`Differs`) : okBadge(true);
+  if (differences.some(difference => differs(server, difference))) return badge('warn', t`Differs`);
+  return gaps.some(({said}) => server in said) ? badge('warn', t`Incomplete`) : okBadge(true);
 }
 
 const millis = value => value?.toFixed(1);
@@ -93,44 +110,61 @@ function advice(kind) {
   if (kind === 'SETTING' || kind === 'ORDER_CONF') return t`Give all name servers the same settings.`;
   if (kind === 'DRAIN') return t`Drain the group at all name servers, or undo the drain at all of them.`;
   if (kind === 'KV') return t`Set the key at all name servers with mqadmin updateKvConfig.`;
-  return t`Check that each broker has all name servers in namesrvAddr, and reaches them. To load what a server lacks, run mqnamesrv sync there. If a topic was deleted at only some servers, repeat mqadmin deleteTopic at the others.`;
+  return [
+    kind === 'PERM' &&
+      t`If the group is drained at only some name servers, drain it at the others, or undo the drain. `,
+    t`Check that each broker has all name servers in namesrvAddr, and reaches them. To load what a server lacks, run mqnamesrv sync there. If a topic was deleted at only some servers, repeat mqadmin deleteTopic at the others.`,
+  ];
 }
 
-/** Links to the check with the repair. A difference about a key belongs to the finding that has its name. */
+/** Links to a check only if it is known to have a finding about this difference. */
 function repair(difference) {
-  const {what} = difference;
-  const kind = difference.kind === 'KV' && STICKY_DRAIN.test(what) ? 'DRAIN' : difference.kind;
-  const candidates = (REPAIRS[kind] ?? []).flatMap(name => problems()?.filter(check => check.name === name) ?? []);
-  const check = candidates.find(({findings}) => findings.some(({object}) => what.endsWith(object))) ?? candidates[0];
+  const isDrain =
+    difference.kind === 'KV' && difference.what.replace(/^namespace /, '').split('/')[0] === STICKY_DRAINS;
+  const kind = isDrain ? 'DRAIN' : difference.kind;
+  const check = problems()?.find(({name, findings}) =>
+    findings.some(finding => REPAIRS[kind]?.[name]?.(difference, finding)),
+  );
   if (check) return h.a({href: url('check', check.name)}, t`What to do`);
   return h.details(h.summary(t`What to do`), h.p(advice(kind)));
 }
 
-/** `index` gives the pager of each difference its own parameter. */
-function topicNames(page, {names, examples, topics}, index) {
-  if (topics <= examples.length) return null;
+/**
+ * Links to the topics of a difference. Its sentence has no links, because a broker has a topic with its own name.
+ * `pager` is the query parameter that stores the position in the list.
+ */
+function topicNames(page, {names, examples, topics}, pager) {
+  if (topics <= examples.length) return topics > 0 && h.p(t`Topics`, t`: `, list(examples.map(topicLink)));
   return h.details(
     h.summary(count(topics, 'topic')),
-    page.paged(names, shown => nameList(shown, topicLink), {name: `names${index}`}),
+    page.paged(names, shown => nameList(shown, topicLink), {name: pager}),
     names.length < topics && hint(t`The comparison has stored only ${number(names.length)} of these names.`),
   );
 }
 
-function differenceList(page, {differences, differencesOmitted}) {
+/** `name` is the query parameter that stores the position in the list, and `prefix` begins those of its topics. */
+function differenceList(page, differences, name, prefix) {
   const item = (difference, index) =>
     h.li(
       {'data-key': difference.text},
-      h.p(phrase(difference.phrase, text => difference.examples.includes(text) && topicLink(text))),
-      topicNames(page, difference, page.from() + index),
+      h.p(phrase(difference.phrase)),
+      topicNames(page, difference, `${prefix}${page.from(name) + index}`),
       repair(difference),
     );
-  return [
+  return page.paged(differences, shown => h.ul({class: 'differences'}, shown.map(item)), {name});
+}
+
+const differenceSection = (page, {differences, differencesOmitted}) =>
+  h.section(
+    {'data-key': 'differences'},
     h.h2(t`Differences`),
-    page.paged(differences, shown => h.ul({class: 'differences'}, shown.map(item))),
+    differenceList(page, differences, 'from', 'names'),
     differencesOmitted > 0 &&
       hint(t`The comparison has stored only the first ${number(differences.length)} differences.`),
-  ];
-}
+  );
+
+const gapSection = (page, gaps) =>
+  h.section({'data-key': 'gaps'}, h.h2(t`Missing data`), differenceList(page, gaps, 'gaps', 'gap'));
 
 function noteList(page, notes) {
   const draw = shown =>
@@ -141,13 +175,13 @@ function noteList(page, notes) {
   return [h.h2(t`Notes`), page.paged(notes, draw, {name: 'notes'})];
 }
 
-function headline({equal, partial, differences, differencesOmitted, notes}, known) {
+function headline({servers, partial, gaps, differences, differencesOmitted, notes}, known) {
   const total = count(differences.length, 'difference');
   if (differences.length > 0) return differencesOmitted > 0 ? t`More than ${total}` : total;
   if (known.some(({responds, denies}) => !responds && !denies)) return t`Not all name servers respond`;
   if (known.some(({denies}) => denies)) return t`Not all name servers admit this one`;
-  if (!equal) return t`Nothing was compared: all addresses lead to this server`;
-  if (partial) return t`No difference found, but not everything could be compared`;
+  if (servers.length === 1) return t`Nothing was compared: all addresses lead to this server`;
+  if (partial || gaps.length > 0) return t`No difference found, but not everything could be compared`;
   return notes.length > 0 ? t`No differences, apart from the notes` : t`No differences`;
 }
 
@@ -166,20 +200,24 @@ const getLatest = (path, signal) => get(path, signal).catch(e => (e.code === 'no
 /** Differences between this name server and its peers. */
 export function compare(page) {
   const sources = {
-    comparison: {path: () => (connection.status.comparePeers ? 'compare' : null), read: getLatest},
+    latest: {path: () => (connection.status.comparePeers ? 'compare' : null), read: getLatest},
     interval: () => 'config/comparePeersIntervalSeconds',
     known: () => 'servers',
   };
-  page.show(sources, ({comparison, interval, known}) => {
+  page.show(sources, ({latest, interval, known}) => {
     if (!connection.status.comparePeers) return withoutPeers();
     const schedule = t`The servers are compared every ${duration(interval.value * 1000)} (${h.code(interval.key)}).`;
-    if (!comparison) return [t`Not compared yet`, h.p(schedule)];
-    const {ageMs, tookMs, topics, differences, notePhrases} = comparison;
+    if (!latest) return [t`Not compared yet`, h.p(schedule)];
+    const {ageMs, tookMs, topics, notePhrases} = latest;
+    const gaps = latest.differences.filter(isGap);
+    const differences = latest.differences.filter(difference => !isGap(difference));
+    const comparison = {...latest, differences, gaps};
     return [
       headline(comparison, known.items),
       hint(t`Compared ${duration(ageMs)} ago: ${count(topics, 'topic')} in ${duration(tookMs)}. `, schedule),
       serverTable(comparison, known.items),
-      differences.length > 0 && h.section({'data-key': 'differences'}, differenceList(page, comparison)),
+      gaps.length > 0 && gapSection(page, gaps),
+      differences.length > 0 && differenceSection(page, comparison),
       notePhrases.length > 0 && h.section({'data-key': 'notes'}, noteList(page, notePhrases)),
     ];
   });

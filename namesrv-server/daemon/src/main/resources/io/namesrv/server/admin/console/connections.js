@@ -16,6 +16,7 @@ import {
   table,
 } from './dom.js';
 import {t} from './language.js';
+import {otherClients, searchSource} from './search.js';
 
 const KINDS = {'': t`All`, broker: t`Broker`, client: t`Client`, admin: t`Admin tool`, unknown: t`Unknown`};
 const SORTS = {
@@ -96,7 +97,7 @@ export function connections(page) {
   const path = () =>
     `clients?${filtersHere() ? new URLSearchParams(page.params('kind', 'sort')) : page.listQuery(page.params('q', 'kind', 'sort'))}`;
   const read = (requested, signal) => (filtersHere() ? getAll : get)(requested, signal);
-  page.show({list: {path, read}}, ({list}) => {
+  page.show({list: {path, read}, matches: searchSource(page)}, ({list, matches}) => {
     const found = filtersHere() && page.matching(list.items, cellsOf(COLUMNS));
     const total = found ? found.length : list.total;
     const groups = found ? groupsOf(found) : list.groups;
@@ -108,6 +109,7 @@ export function connections(page) {
       h.h2(t`All connections `, h.small(number(total))),
       total === 0 && h.p(t`No matching connections.`),
       found ? total > 0 && page.paged(found, clientTable) : page.withPager(total > 0 && clientTable(list.items), total),
+      otherClients(page, matches),
     ];
   });
 }

@@ -12,6 +12,17 @@ const DRAW_DELAY_MILLIS = 20;
 
 const main = document.querySelector('#main');
 
+function errorHeading({status}) {
+  if (status === 404) return t`Not found`;
+  return status < 500 ? t`Request rejected` : t`Page not available`;
+}
+
+/** For an unknown broker, the hint suggests a similar name, or else an endpoint that the link to the list replaces. */
+function errorHint({code, hintPhrase}) {
+  if (code !== 'broker_not_found') return h.p(phrase(hintPhrase));
+  return hintPhrase.values.length > 0 && h.p(t`Did you mean ${brokerLink(hintPhrase.values[0].text)}?`);
+}
+
 export class Page {
   #sources = {};
   #view = () => [];
@@ -21,6 +32,9 @@ export class Page {
 
   /** Draws the problems below the heading. By default, these are the reason for the badge of the page's tab. */
   drawProblems = () => problemLines(urgentProblems(this.name));
+
+  /** Returns the heading and the text of the page if a request has failed. */
+  drawError = error => [errorHeading(error), h.p(phrase(error.messagePhrase))];
 
   /** Draws a link to another page below an error. */
   drawExit = () => null;
@@ -83,7 +97,7 @@ export class Page {
     const hasContent = this.#all.some(source => source.data);
     const error = this.#all.find(source => source.isRejected || (!hasContent && source.error?.status >= 500))?.error;
     if (error) {
-      this.#render(phrase(error.messagePhrase), this.#controls(), h.p(phrase(error.hintPhrase)), this.drawExit());
+      this.#render(...this.drawError(error), this.#controls(), errorHint(error), this.drawExit());
     } else if (connection.status && this.#all.every(source => source.isReady)) {
       const results = Object.entries(this.#sources).map(([name, {data}]) => [name, data]);
       this.#render(...this.#view(Object.fromEntries(results)));

@@ -5,6 +5,7 @@ import {t} from './language.js';
 const STATES = {
   writable: ['ok', t`Writable`],
   restored: ['muted', t`Not confirmed`],
+  reduced: ['warn', t`Reduced`],
   at_risk: ['warn', t`Sends can fail`],
   unresponsive: ['warn', t`Unresponsive`],
   lacking: ['error', t`Master lacks it`],
@@ -23,8 +24,15 @@ export const sendState = ({state, reason}) => [
   reason && [' ', h.span({class: 'muted'}, phrase(reason))],
 ];
 
+/** The reasons that the state of a group does not show, because such a group is in service. */
+const GROUP_REASONS = {lacking: t`its master lacks most of its topics`, missing: t`it has no topics`};
+
+/** Returns why clients cannot send to a group that is in service; nothing if they can. */
+export const groupReason = broker => GROUP_REASONS[broker.sendState];
+
 /** Returns whether clients can send to a group, as an answer. */
-export function groupAnswer({sendState: state}) {
-  if (state === 'restored') return t`not confirmed`;
-  return state === 'writable' ? t`yes` : t`no`;
+export function groupAnswer(broker) {
+  if (broker.sendState === 'restored') return t`not confirmed`;
+  if (broker.sendState === 'writable') return t`yes`;
+  return groupReason(broker) ? t`no: ${groupReason(broker)}` : t`no`;
 }

@@ -4,6 +4,7 @@ import {
   badge,
   brokerDataHint,
   brokerLink,
+  compareNames,
   copyable,
   h,
   list,
@@ -68,9 +69,10 @@ function verdictCard(name, {ok, severity, sentences, similar, commands}) {
 function routeDetails(page, name, route) {
   if (!route) return h.p(h.a({href: url('topics', {q: name})}, t`Search topics`));
   const changed = route.changedAt ? [t`changed `, time(route.changedAt)] : t`time of the last change unknown`;
+  const sorted = route.queues.toSorted((a, b) => compareNames(a.broker, b.broker));
   return [
     h.p(t`Route version ${route.version}, `, changed),
-    page.paged(route.queues, queues => queueTable(route, queues), {name: 'queues', size: ROWS}),
+    page.paged(sorted, queues => queueTable(route, queues), {name: 'queues', size: ROWS}),
     route.orderConf && h.p(t`Order configuration: `, h.code(route.orderConf)),
   ];
 }

@@ -15,9 +15,8 @@ const SORTS = {
   changedAt: t`Oldest change`,
 };
 
-/** Counts the queues that accept sends, and all of them if there are more. */
-const writeQueues = ({sends, writeQueues: all}) =>
-  sends.writeQueues < all ? t`${number(sends.writeQueues)} of ${number(all)}` : number(sends.writeQueues);
+/** Counts the queues that clients can use, and all of them if there are more. */
+const queueCount = (usable, all) => (usable < all ? t`${number(usable)} of ${number(all)}` : number(usable));
 
 /** A route can keep the write permission of queues that accept no sends. */
 const permission = ({perm, sends}) => PERMISSIONS[sends.writeQueues > 0 ? perm : perm.replace('W', '')];
@@ -27,8 +26,8 @@ const topicTable = topics =>
     [t`Topic`, item => topicLink(item.topic)],
     [t`State`, item => sendState(item.sends), 'wrap'],
     [t`Brokers`, item => number(item.brokers), 'n'],
-    [t`Write queues`, writeQueues, 'n'],
-    [t`Read queues`, item => number(item.readQueues), 'n'],
+    [t`Write queues`, item => queueCount(item.sends.writeQueues, item.writeQueues), 'n'],
+    [t`Read queues`, item => queueCount(item.readableQueues, item.readQueues), 'n'],
     [t`Permission`, permission],
     [t`Queues changed at`, item => (item.changedAt ? time(item.changedAt) : t`unknown`)],
   ]);
@@ -66,12 +65,13 @@ function emptyText(page, matches) {
 }
 
 export function topics(page) {
+  const withLost = () => (page.param('unused') || page.param('inDoubt') ? {} : {withLost: true});
   const path = () => {
     const kind = kindOf(page);
-    const params = page.params('q', 'broker', 'unused', 'oneOff', 'inDoubt', 'sort');
+    const params = {...page.params('q', 'broker', 'unused', 'oneOff', 'inDoubt', 'sort'), ...withLost()};
     return `topics?${page.listQuery(kind === 'all' ? params : {kind, ...params})}`;
   };
-  page.show({list: {path, seconds: PEER_SECONDS}, matches: searchSource(page)}, ({list, matches}) => [
+  page.show({list: {path, seconds: PEER_SECONDS}, matches: searchSource(page, withLost)}, ({list, matches}) => [
     t`Topics`,
     filters(page, list),
     list.servers && unusedBasis(page, list),

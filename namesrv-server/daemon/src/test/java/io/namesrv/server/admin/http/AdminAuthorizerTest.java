@@ -13,7 +13,8 @@ class AdminAuthorizerTest {
     @ParameterizedTest
     @CsvSource({"true,", "false, secret"})
     void change_needs_both_the_setting_and_a_token(boolean writeEnabled, @Nullable String token) {
-        AdminAuthorizer authorizer = new AdminAuthorizer(Set.of(), Optional.ofNullable(token), writeEnabled);
+        AdminAuthorizer authorizer =
+                new AdminAuthorizer(Set.of(), Optional.ofNullable(token), "adminToken", writeEnabled);
 
         assertThatThrownBy(() -> authorizer.authorizeChange(EmptyHttpHeaders.INSTANCE, false))
                 .hasMessage("changes are disabled");

@@ -182,9 +182,11 @@ final class SendRulesTest {
         assertThat(rules.writeQueues(TOPIC, tables.entry)).isEqualTo(row.writeQueues());
     }
 
+    /** The other states follow from what the topic had earlier, which the rules do not know. */
     @Test
     void each_state_of_a_topic_with_queues_has_a_row() {
-        assertThat(rows().map(Row::ofTopic)).hasSameElementsAs(EnumSet.complementOf(EnumSet.of(DELETED, MISSING)));
+        assertThat(rows().map(Row::ofTopic))
+                .hasSameElementsAs(EnumSet.complementOf(EnumSet.of(SendState.REDUCED, DELETED, MISSING)));
     }
 
     @Test
