@@ -111,14 +111,14 @@ final class RegistrationTopicWriter {
             return;
         }
         comparedChanges = group.changes();
-        // The index of all topics is more likely to be in the processor's cache than that of one group.
-        @Nullable TopicEntry[] entries = tables.topicQueueTable.getAll(topics);
-        for (int i = 0; i < entries.length; i++) {
-            compareTopic(i, entries[i]);
+        for (int i = 0; i < topics.size(); i++) {
+            compareTopic(i);
         }
     }
 
-    private void compareTopic(int index, @Nullable TopicEntry entry) {
+    private void compareTopic(int index) {
+        // The index of all topics is more likely to be in the processor's cache than that of one group.
+        TopicEntry entry = tables.topicQueueTable.getByHash(topics.hash(index));
         TopicQueueEntry current = entry == null ? null : finder.in(entry);
         if (current != null) {
             counts.add(current);
@@ -165,7 +165,8 @@ final class RegistrationTopicWriter {
 
     /** Removes the topics that the registration contains from a set. */
     void removeFrom(TopicHashSet entries) {
-        for (TopicEntry entry : entries.getAll(topics)) {
+        for (int i = 0; i < topics.size(); i++) {
+            TopicEntry entry = entries.getByHash(topics.hash(i));
             if (entry != null) {
                 entries.remove(entry);
             }

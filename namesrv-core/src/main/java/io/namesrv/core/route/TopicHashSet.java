@@ -1,9 +1,7 @@
 package io.namesrv.core.route;
 
-import io.namesrv.core.data.TopicConfigList;
 import io.namesrv.core.data.TopicNameHash;
 import java.util.AbstractCollection;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
@@ -45,30 +43,18 @@ final class TopicHashSet extends AbstractCollection<TopicEntry> {
     }
 
     /**
-     * Returns the entry of each topic, or null in its place. Compares only the {@link TopicNameHash}: in a set of a
-     * million topics, one in 10<sup>13</sup> other names finds an entry.
-     *
-     * <p>Nearly every probe misses the processor's cache. Each round therefore probes one slot for all remaining topics,
-     * without a branch on the result, so that the processor can wait for many entries at once.
+     * Returns the entry with a {@link TopicNameHash}, or null if there is none. Does not read the name, which saves two
+     * cache misses. In a set of a million topics, one in 10<sup>13</sup> other names finds an entry.
      */
     @Nullable
-    TopicEntry[] getAll(TopicConfigList topics) {
-        @Nullable TopicEntry[] found = new @Nullable TopicEntry[topics.size()];
-        int[] remaining = new int[topics.size()];
-        Arrays.setAll(remaining, index -> index);
-        for (int distance = 0, count = remaining.length; count > 0; distance++) {
-            int kept = 0;
-            for (int i = 0; i < count; i++) {
-                int index = remaining[i];
-                long hash = topics.hash(index);
-                TopicEntry entry = slots[((int) hash + distance) & (slots.length - 1)];
-                found[index] = entry;
-                remaining[kept] = index;
-                kept += entry == null ? 0 : (Long.signum(entry.hash() ^ hash) & 1);
-            }
-            count = kept;
+    TopicEntry getByHash(long hash) {
+        int index = (int) hash & (slots.length - 1);
+        TopicEntry entry = slots[index];
+        while (entry != null && entry.hash() != hash) {
+            index = (index + 1) & (slots.length - 1);
+            entry = slots[index];
         }
-        return found;
+        return entry;
     }
 
     /** Adds an entry. The set must not contain the topic yet. */

@@ -1,7 +1,6 @@
 package io.namesrv.core.route;
 
 import io.namesrv.core.data.RouteChange.GroupQueuesRemoval;
-import io.namesrv.core.data.TopicConfigList;
 import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.data.TopicQueueEntry;
 import java.util.ArrayList;
@@ -40,10 +39,10 @@ final class TopicQueueTable {
         return entries.get(topic);
     }
 
-    /** See {@link TopicHashSet#getAll}. */
+    /** See {@link TopicHashSet#getByHash}. */
     @Nullable
-    TopicEntry[] getAll(TopicConfigList topics) {
-        return entries.getAll(topics);
+    TopicEntry getByHash(long hash) {
+        return entries.getByHash(hash);
     }
 
     /** Returns the queues of a topic on a broker group, or null if the group does not have the topic. */

@@ -3,11 +3,8 @@ package io.namesrv.core.route;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.namesrv.core.data.TopicConfig;
-import io.namesrv.core.data.TopicConfigList;
 import io.namesrv.core.data.TopicNameHash;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -130,17 +127,13 @@ class TopicHashSetTest {
     }
 
     @Test
-    void list_of_topics_finds_the_same_entries_as_their_names() {
+    void hash_finds_the_same_entry_as_the_name() {
         TopicHashSet rows = rows(10_000);
-        List<TopicConfig> topics = new Random(1)
-                .ints(20_000, 0, 15_000)
-                .mapToObj(number -> SampleBrokers.topic("topic-" + number))
-                .toList();
 
-        assertThat(Arrays.asList(rows.getAll(TopicConfigList.copyOf(topics))))
-                .isEqualTo(topics.stream()
-                        .map(topic -> rows.get(topic.topicName()))
-                        .toList());
+        for (int number = 0; number < 15_000; number++) {
+            String topic = "topic-" + number;
+            assertThat(rows.getByHash(TopicNameHash.of(topic))).isSameAs(rows.get(topic));
+        }
     }
 
     @Test
