@@ -395,15 +395,6 @@ public final class TopicUsage implements ConnectionListener {
         return age == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(age);
     }
 
-    /** Returns a test for the topics that connected clients keep querying. Reads the records of all clients. */
-    public Predicate<String> currentTopics() {
-        return ZoneQueries.currentTopicsOf(
-                connections.stream()
-                        .filter(usage -> !usage.isClosed() && usage.user() != null)
-                        .toList(),
-                now);
-    }
-
     /** Returns the queries of the clients in zone mode. */
     public ZoneQueries zoneQueries() {
         return new ZoneQueries(connections, now);

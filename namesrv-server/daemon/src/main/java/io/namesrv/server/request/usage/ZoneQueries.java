@@ -41,12 +41,8 @@ public final class ZoneQueries {
 
     /** Returns a test for the topics that the clients of a zone query. Reads the records of all these clients. */
     public Predicate<String> topicsOf(String zone) {
-        return currentTopicsOf(byZone.getOrDefault(zone, List.of()), now);
-    }
-
-    static Predicate<String> currentTopicsOf(List<ConnectionUsage> clients, int now) {
         QueryTable queried = new QueryTable();
-        clients.stream()
+        byZone.getOrDefault(zone, List.of()).stream()
                 .flatMapToLong(ConnectionUsage::countedEntries)
                 .filter(entry -> QueryTable.isRegular(entry) && QueryTable.age(entry, now) <= CURRENT_SECONDS)
                 .filter(entry -> queried.get(QueryTable.keyOf(entry)) == 0)
