@@ -62,7 +62,8 @@ final class TopicRepairsFieldTest {
 
     @Test
     void script_for_a_topic_on_one_broker_makes_no_consumer_skip_a_message() throws Exception {
-        // setConsumeMode fails at a broker that lacks the topic. Only the consumer that lets brokers rebalance uses POP.
+        // setConsumeMode fails at a broker that lacks the topic. Only the consumer that lets brokers rebalance uses
+        // POP.
         String mode = "defaultMessageRequestMode";
         start(Clusters.NEWEST, a.with(mode, "POP"), b.with(mode, "POP"));
         List<String> topics = List.of(REPAIRED, CONTROL);
