@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A server of any release in its own process, with simulated brokers. */
@@ -120,8 +119,7 @@ final class MeasuredServer implements AutoCloseable {
                 .toList();
     }
 
-    static void print(Path installation, String format, Object... values) {
-        System.out.printf(
-                Locale.ROOT, "installation=%s %s%n", installation, String.format(Locale.ROOT, format, values));
+    static void print(Path installation, String figures) {
+        System.out.println("installation=" + installation + " " + figures);
     }
 }

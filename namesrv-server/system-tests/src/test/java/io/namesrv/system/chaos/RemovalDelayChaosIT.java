@@ -18,6 +18,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +92,13 @@ final class RemovalDelayChaosIT {
             try (MeasuredServer server = new MeasuredServer(directory, installation, topics > 10_000 ? "3g" : "1g")) {
                 registerCommonTopics(server, topics);
 
-                print(installation, "commonTopics=%d nextRemovalMs=%d", topics, delayOfNextRemovalMillis(server));
+                print(
+                        installation,
+                        String.format(
+                                Locale.ROOT,
+                                "commonTopics=%d nextRemovalMs=%d",
+                                topics,
+                                delayOfNextRemovalMillis(server)));
             }
         }
     }
@@ -112,7 +119,13 @@ final class RemovalDelayChaosIT {
                     TestDaemon.register(server.masters.getLast(), withTopics(group, "of-" + group + "-", topics));
                 }
 
-                print(installation, "topicsOfGroup=%d nextRemovalMs=%d", topics, delayOfNextRemovalMillis(server));
+                print(
+                        installation,
+                        String.format(
+                                Locale.ROOT,
+                                "topicsOfGroup=%d nextRemovalMs=%d",
+                                topics,
+                                delayOfNextRemovalMillis(server)));
             }
         }
     }
@@ -134,7 +147,9 @@ final class RemovalDelayChaosIT {
                 }
                 Duration each = server.daemon.cpuTime().minus(before).dividedBy(DELETIONS);
 
-                print(installation, "lostTopics=%d deletionCpuMs=%d", topics, each.toMillis());
+                print(
+                        installation,
+                        String.format(Locale.ROOT, "lostTopics=%d deletionCpuMs=%d", topics, each.toMillis()));
             }
         }
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +62,13 @@ final class ScatteredOutageChaosIT {
             assertThat(server.http.json("/api/v1/problems")).containsEntry("moreUnavailableTopics", false);
             assertThat(server.http.get("/api/v1/explain?topic=order-events-7").body())
                     .contains("lost its connection");
-            print(installation, "heapMiB=%.1f diagnosisCpuMs=%d", server.liveHeapMiB(), server.medianDiagnosisMillis());
+            print(
+                    installation,
+                    String.format(
+                            Locale.ROOT,
+                            "heapMiB=%.1f diagnosisCpuMs=%d",
+                            server.liveHeapMiB(),
+                            server.medianDiagnosisMillis()));
         }
     }
 
@@ -76,7 +83,10 @@ final class ScatteredOutageChaosIT {
 
                 server.loseMasters(200, topics);
 
-                print(installation, "topics=%d diagnosisCpuMs=%d", topics, server.medianDiagnosisMillis());
+                print(
+                        installation,
+                        String.format(
+                                Locale.ROOT, "topics=%d diagnosisCpuMs=%d", topics, server.medianDiagnosisMillis()));
             }
         }
     }
@@ -90,7 +100,10 @@ final class ScatteredOutageChaosIT {
 
                 server.loseMasters(200, 5_000);
 
-                print(installation, "groupsPerTopic=%d heapMiB=%.1f", groupsPerTopic, server.liveHeapMiB());
+                print(
+                        installation,
+                        String.format(
+                                Locale.ROOT, "groupsPerTopic=%d heapMiB=%.1f", groupsPerTopic, server.liveHeapMiB()));
             }
         }
     }
@@ -127,15 +140,17 @@ final class ScatteredOutageChaosIT {
                         .isZero();
                 print(
                         installation,
-                        "attributes=%b heapMiB=%.1f registrationCpuMs=%.1f",
-                        withAttributes,
-                        heap,
-                        millis.stream()
-                                        .skip(REPETITIONS)
-                                        .mapToLong(Long::longValue)
-                                        .average()
-                                        .orElseThrow()
-                                / tables.size());
+                        String.format(
+                                Locale.ROOT,
+                                "attributes=%b heapMiB=%.1f registrationCpuMs=%.1f",
+                                withAttributes,
+                                heap,
+                                millis.stream()
+                                                .skip(REPETITIONS)
+                                                .mapToLong(Long::longValue)
+                                                .average()
+                                                .orElseThrow()
+                                        / tables.size()));
             }
         }
     }

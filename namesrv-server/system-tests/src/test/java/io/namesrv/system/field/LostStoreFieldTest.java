@@ -163,11 +163,9 @@ final class LostStoreFieldTest {
         shell = new OperatorShell(directory, programs(versionOfMqadmin()), adminPort);
         clients = new OffsetClients(peers, processes, List.of(TOPIC));
         masterProcess = processes.add(peers.startBroker(master));
-        String topic = "updateTopic -b %s -t %s -r %d -w %3$d -a +message.type=DELAY";
-        assertThat(programs(Clusters.NEWEST)
-                        .mqadmin(
-                                topic.formatted(master.address(), TOPIC, QUEUES).split(" ", -1)))
-                .contains("success");
+        String creation = "updateTopic -b %s -t %s -r %d -w %3$d -a +message.type=DELAY"
+                .formatted(master.address(), TOPIC, QUEUES);
+        assertThat(programs(Clusters.NEWEST).mqadmin(creation.split(" ", -1))).contains("success");
         createGroup(RESTING);
         createGroup(ACTIVE);
         processes.add(peers.startBroker(slave));

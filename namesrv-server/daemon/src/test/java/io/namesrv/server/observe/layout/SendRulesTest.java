@@ -43,7 +43,7 @@ final class SendRulesTest {
     private static final String ADDRESS = "10.0.0.1:10911";
 
     /** The tables of a server. The group is healthy until a row changes it. */
-    private static final class Tables {
+    static final class Tables {
         final SortedMap<String, BrokerData> groups = new TreeMap<>();
         final List<Outage> outages = new ArrayList<>();
         TopicQueueEntry entry = entryWith(6);
@@ -77,7 +77,7 @@ final class SendRulesTest {
     }
 
     /** What happens to the sends to the group. */
-    private enum Sends {
+    enum Sends {
         ARRIVE,
         /** Producers use the group, but its master does not respond. */
         UNANSWERED,
@@ -85,7 +85,7 @@ final class SendRulesTest {
         NONE
     }
 
-    private record Row(
+    record Row(
             String name, Consumer<Tables> change, SendState ofTopic, SendState ofGroup, Sends sends, int writeQueues) {
         @Override
         public String toString() {
