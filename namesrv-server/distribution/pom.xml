@@ -50,25 +50,8 @@
 
   <build>
     <plugins>
-      <!-- Lets cyclonedx-maven-plugin run under mvn -o. It skips offline builds, although it only needs the local
-           repository. Maven itself stays offline. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>allow-sbom-offline</id>
-            <goals>
-              <goal>bsh-property</goal>
-            </goals>
-            <phase>package</phase>
-            <configuration>
-              <source>session.getRequest().setOffline(false);</source>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Lists the jars in lib/, for vulnerability scanners. -->
+      <!-- Lists the jars in lib/, for vulnerability scanners. Maven skips this goal in an offline build (mvn -o). Each build
+           creates the output directory again, so that such a build packs no outdated list. -->
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -82,7 +65,7 @@
             <configuration>
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <includeProvidedScope>false</includeProvidedScope>
-              <outputDirectory>${project.build.directory}/sbom</outputDirectory>
+              <outputDirectory>${server.target}/namesrv</outputDirectory>
               <outputFormat>json</outputFormat>
               <outputName>sbom.cdx</outputName>
               <projectType>application</projectType>
@@ -131,7 +114,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Creates the class data archive in target/namesrv. It runs after the distribution is packed, because an archive
+      <!-- Creates the class archive in target/namesrv. It runs after the distribution is packed, because an archive
            is only valid for the JVM and the jar paths that it was made with. Exit code 1 means that there is no archive;
            then only the startup takes longer. -->
       <plugin>
@@ -139,7 +122,7 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>class-data-archive</id>
+            <id>class-archive</id>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -167,7 +150,7 @@
   </build>
 
   <profiles>
-    <!-- mqnamesrv.cmd uses no class data archive. -->
+    <!-- mqnamesrv.cmd uses no class archive. -->
     <profile>
       <id>windows</id>
       <activation>

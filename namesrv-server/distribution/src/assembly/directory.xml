@@ -36,14 +36,6 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>${project.build.directory}/sbom</directory>
-      <outputDirectory></outputDirectory>
-      <includes>
-        <include>sbom.cdx.json</include>
-      </includes>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
       <directory>${project.basedir}/../..</directory>
       <outputDirectory></outputDirectory>
       <includes>
