@@ -295,8 +295,8 @@ final class ConfigDocs {
 
             | Variable | Meaning |
             | --- | --- |
-            | `JAVA_HOME` | The Java installation, unless the archive contains a runtime. The default is the `java` on the `PATH`. |
-            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options. If both variables set an option, `JAVA_OPT_EXT` wins. Options that Java 25 rejects are dropped. Except on Windows, commands such as `mqnamesrv status` omit the options that only the server can use, such as agents and JMX. |
+            | `JAVA_HOME` | The Java installation, unless the installation has a directory or symbolic link `runtime` with a Java, which Windows ignores. The default is the `java` on the `PATH`. |
+            | `JAVA_OPT`, `JAVA_OPT_EXT` | JVM options. If both variables set an option, `JAVA_OPT_EXT` wins. Java ignores `-XX` options that it no longer has. Except on Windows, the scripts drop these with a warning: `-Djava.ext.dirs`, `-Djava.endorsed.dirs`, `-Xbootclasspath/p`, `-Djava.security.manager=allow`, a JVM log in a directory that is not writable, and all garbage collectors but the last. On these systems, commands such as `mqnamesrv status` also omit the options that only the server can use, such as agents and JMX. |
             | `JAVA_HEAP_SIZE`, `HEAP_OPTS` | The heap, as `2g` or as `-Xms512m -Xmx2g`. The default is half of the memory, up to 1 GiB. |
             | `NAMESRV_LOG_DIR` | The directory of the logs. Changes to `conf/logback.xml` take effect within 30 seconds. |
             | `NAMESRV_LOG_FORMAT` | `file` (default), `stdout`, or `json` for JSON lines on standard output. |
