@@ -68,7 +68,7 @@
     <fuzz>false</fuzz>
     <fuzz.minutes>10</fuzz.minutes>
 
-    <!-- -DskipArchive skips the class data archive, which takes 20 seconds to build and shortens each start. -->
+    <!-- -DskipArchive skips the class archive, which takes 20 seconds to build and shortens each start. -->
     <skipArchive>false</skipArchive>
 
     <netty.version>4.2.22.Final</netty.version>

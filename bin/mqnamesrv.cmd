@@ -102,6 +102,7 @@ exit /b %ERRORLEVEL%
 
 rem Commands write no log files. Scripts parse their standard output, so the JVM must not print there.
 :command
+set "NAMESRV_ARCHIVE_PROBLEM=the scripts for Windows do not support it"
 "%java%" %collector% -XX:+DisplayVMOutputToStderr %JAVA_OPT% %HEAP_OPTS% -XX:+IgnoreUnrecognizedVMOptions -XX:MaxDirectMemorySize=512m ^
  -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true ^
  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ^

@@ -16,7 +16,7 @@ RUN for apache in 4.5.0 4.5.1 4.5.2 4.6.0 4.6.1 4.7.0 4.7.1 4.8.0 4.9.0 4.9.1 4.
 RUN cp rocketmq-current/bin/runserver.sh rocketmq-current/bin/runserver-original.sh
 # Only mqnamesrv is on the PATH, because bin/mqadmin would hide RocketMQ's tool in a derived image.
 RUN mkdir rocketmq-current/path && ln -s ../bin/mqnamesrv rocketmq-current/path/mqnamesrv
-# Shortens starts and commands. Only the JVM that made the class data archive can use it, and only with these jars in this place.
+# Shortens starts and commands. Only the JVM that made the class archive can use it, and only with these jars in this place.
 # The server also starts without it.
 RUN rocketmq-current/bin/mqnamesrv class-archive || true
 

@@ -78,8 +78,11 @@ final class JavaVersionIT {
         createScript("path/mvn", "exit 1\n");
         Path clone = home.resolve("clone");
         Files.createDirectories(clone.resolve("bin"));
-        for (String file : List.of("pom.xml", "bin/mqnamesrv", "bin/places.sh", "bin/runserver.sh")) {
-            Files.copy(Checkout.root().resolve(file), clone.resolve(file));
+        Files.copy(Checkout.root().resolve("pom.xml"), clone.resolve("pom.xml"));
+        try (Stream<Path> scripts = Files.list(Checkout.root().resolve("bin"))) {
+            for (Path script : scripts.toList()) {
+                Files.copy(script, clone.resolve("bin").resolve(script.getFileName()));
+            }
         }
 
         assertThat(printVersion(clone)).isEqualTo(new ExitResult(1, "", rejection(java)));

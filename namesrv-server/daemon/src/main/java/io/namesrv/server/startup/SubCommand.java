@@ -28,7 +28,7 @@ public enum SubCommand {
 
     CHECK_CONFIG(Task.INSTALLATION, "check settings, files and ports without starting"),
     SNAPSHOT(Task.INSTALLATION, "inspect the saved routes that a restart loads"),
-    CLASS_ARCHIVE(Task.INSTALLATION, "create the class data archive, which shortens starts"),
+    CLASS_ARCHIVE(Task.INSTALLATION, "create the class archive, which shortens starts"),
     COMPLETION(Task.INSTALLATION, "print the tab completion script for Bash"),
 
     DEMO(Task.TRIAL, "show an incident on a temporary server with simulated brokers"),

@@ -31,10 +31,10 @@ final class CheckoutIT {
     @BeforeEach
     void setUp() throws IOException {
         checkout = home.resolve("checkout");
-        for (String script : new String[] {"mqnamesrv", "runserver.sh", "places.sh"}) {
-            createFile(
-                    checkout.resolve("bin").resolve(script),
-                    Files.readString(Distribution.root().resolve("bin").resolve(script)));
+        try (var files = Files.list(Distribution.root().resolve("bin"))) {
+            for (Path script : files.toList()) {
+                createFile(checkout.resolve("bin").resolve(script.getFileName()), Files.readString(script));
+            }
         }
         createFile(checkout.resolve("pom.xml"), "");
         createFile(checkout.resolve("conf/logback.xml"), "");

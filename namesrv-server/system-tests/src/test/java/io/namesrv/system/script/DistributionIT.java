@@ -109,11 +109,14 @@ final class DistributionIT {
         assertThat(listing()).filteredOn(entry -> entry.startsWith("-")).hasSize(files);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"mqnamesrv", "mqshutdown", "runserver.sh", "places.sh"})
-    void scripts_of_the_checkout_equal_those_of_the_distribution(String script) throws IOException {
-        assertThat(Distribution.checkout().resolve("bin").resolve(script))
-                .hasSameBinaryContentAs(scripts.bin().resolve(script));
+    @Test
+    void scripts_of_the_checkout_equal_those_of_the_distribution() throws IOException {
+        try (var files = Files.list(Distribution.checkout().resolve("bin"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(script -> assertThat(script)
+                            .hasSameBinaryContentAs(scripts.bin().resolve(script.getFileName())));
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.namesrv.system.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
@@ -18,18 +19,22 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the class data archives that {@code mqnamesrv class-archive} creates in the distribution. */
+/** Tests the class archives that {@code mqnamesrv class-archive} creates in the distribution. */
 @DisabledIfSystemProperty(named = "skipArchive", matches = "true")
 final class ScriptArchiveIT {
     private static final String FROM_ARCHIVE = "source: shared objects file";
+    private static final String LABEL = "class archive: ";
+    private static final String REMEDY = "; to create it, run: mqnamesrv class-archive";
 
     /** Has a copy of the distribution with its own archives, and a backup of that copy. */
     @TempDir
@@ -109,11 +114,12 @@ final class ScriptArchiveIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Dcom.sun.management.jmxremote",
                 "-XX:StartFlightRecording",
                 "-XX:+UseZGC",
-                "-Xmx32g",
+                "-XX:+UseSerialGC -Xms4m",
+                "-XX:+UseSerialGC -XX:InitialHeapSize=4m",
+                "-XX:DumpLoadedClassList=/dev/null",
                 "-XX:AOTMode=auto",
                 "-Xshare:auto"
             })
@@ -121,6 +127,57 @@ final class ScriptArchiveIT {
         scripts.withAppended("JAVA_OPT", option);
 
         assertOnlyTheJdkArchiveIsUsed();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--add-opens=java.base/java.lang=ALL-UNNAMED", "-Xmx32g"})
+    void daemon_starts_and_check_config_reports_it_if_the_jvm_rejects_the_archive(String option) throws Exception {
+        scripts.withAppended("JAVA_OPT", option);
+
+        assertThat(checkConfig())
+                .isEqualTo(
+                        "not used, because Java rejects it; repeat this command with NAMESRV_DEBUG=yes to see Java's messages");
+        assertThat(countArchivedClasses()).isZero();
+    }
+
+    @Test
+    void check_config_reports_that_the_archive_is_used() throws Exception {
+        assertThat(checkConfig()).isEqualTo("used");
+        assertThat(JSON.parseObject(
+                        scripts.run("sh", "mqnamesrv", "check-config", "--json").out()))
+                .containsEntry("classArchive", "used");
+    }
+
+    /** The command itself runs without these options. */
+    @ParameterizedTest
+    @CsvSource({
+        "JAVA_OPT_EXT,      -javaagent:agent.jar=secret,             -javaagent:agent.jar",
+        "JAVA_TOOL_OPTIONS, -Dcom.sun.management.jmxremote.port=1,   -Dcom.sun.management.jmxremote.port",
+        "JAVA_OPT_EXT,      -XX:StartFlightRecording,                -XX:StartFlightRecording"
+    })
+    void check_config_names_an_unsuitable_option_of_the_server_without_its_value(
+            String variable, String option, String name) throws Exception {
+        scripts.with(variable, option);
+
+        assertThat(checkConfig()).isEqualTo("not used, because of the JVM option " + name);
+    }
+
+    @Test
+    void check_config_reports_a_copied_and_a_missing_archive() throws Exception {
+        Path lib = scripts.useCopyAt(home.resolve("copy")).root().resolve("lib");
+        assertThat(checkConfig())
+                .isEqualTo("not used, because it or the jars in " + lib + " were copied, moved or changed" + REMEDY);
+
+        Files.delete(lib.resolve("namesrv.jsa"));
+        assertThat(checkConfig()).isEqualTo("not used, because it is missing or unreadable in " + lib + REMEDY);
+    }
+
+    /** The JVM compares these seconds, and tools that build images round them in different ways. */
+    @Test
+    void class_path_of_the_commands_has_a_modification_time_in_whole_seconds() throws Exception {
+        Path classes = useRestoredCopy().resolveSibling("namesrv.commands.zip");
+
+        assertThat(Files.getLastModifiedTime(classes).toInstant().getNano()).isZero();
     }
 
     @Test
@@ -131,6 +188,7 @@ final class ScriptArchiveIT {
         for (String otherJdk : List.of(lines.replaceFirst("\\S+", "25.0.0.1"), lines.replaceFirst(" \\d+", " 1"))) {
             Files.writeString(length, otherJdk);
 
+            assertThat(checkConfig()).startsWith("not used, because it was made for another Java than ");
             assertOnlyTheJdkArchiveIsUsed();
         }
     }
@@ -203,7 +261,7 @@ final class ScriptArchiveIT {
 
         assertThat(scripts.run("sh", "mqnamesrv", "class-archive"))
                 .isEqualTo(new ExitResult(
-                        1, "", "cannot create the class data archive: the server exited with code 3: no server\n"));
+                        1, "", "cannot create the class archive: the server exited with code 3: no server\n"));
 
         Files.writeString(script, original);
         assertThat(countArchivedClasses()).isPositive();
@@ -234,6 +292,17 @@ final class ScriptArchiveIT {
         Files.setLastModifiedTime(archive, created);
 
         assertThat(countArchivedClasses()).isZero();
+    }
+
+    /** Returns what {@code check-config} prints about the class archive. */
+    private String checkConfig() throws IOException, InterruptedException {
+        ExitResult result = scripts.run("sh", "mqnamesrv", "check-config");
+        assertThat(result.exitCode()).as(result.toString()).isZero();
+        return result.out()
+                .lines()
+                .filter(line -> line.startsWith(LABEL))
+                .map(line -> line.substring(LABEL.length()))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Runs the scripts of the shared copy from now on, and returns the server's archive in it. */

@@ -129,7 +129,7 @@ final class ScriptHomesIT {
     }
 
     @Test
-    void read_only_installation_gets_no_class_data_archive() throws Exception {
+    void read_only_installation_gets_no_class_archive() throws Exception {
         scripts.assumeCommandWorks(asUnknownUser("true"));
         Path lib = scripts.useCopyAt(home.resolve("tree")).root().resolve("lib");
         Files.setPosixFilePermissions(lib, PosixFilePermissions.fromString("r-xr-xr-x"));
@@ -137,8 +137,7 @@ final class ScriptHomesIT {
             ExitResult result = scripts.run(asUnknownUser("sh", "mqnamesrv", "class-archive"));
 
             assertThat(result)
-                    .isEqualTo(new ExitResult(
-                            1, "", "cannot create the class data archive: cannot write to " + lib + "\n"));
+                    .isEqualTo(new ExitResult(1, "", "cannot create the class archive: cannot write to " + lib + "\n"));
         } finally {
             Files.setPosixFilePermissions(lib, PosixFilePermissions.fromString("rwxr-xr-x"));
         }

@@ -91,6 +91,44 @@ final class ScriptJvmIT {
         assertThat(scripts.run("sh", "mqnamesrv", "-V").out()).endsWith("\nio.namesrv.server.NamesrvStartup\n-V\n");
     }
 
+    @Test
+    void link_that_the_message_names_gives_the_server_and_the_commands_their_own_java() throws Exception {
+        Path runtime = scripts.useCopyAt(home.resolve("tree")).root().resolve("runtime");
+        Path oldJdk = createJdk17();
+        scripts.without("CLASSPATH")
+                .with("JAVA_HOME", oldJdk.toString())
+                .with("PATH", oldJdk.resolve("bin") + ":" + System.getenv("PATH"))
+                .with("NAMESRV_CONF_ADMIN_PORT", Integer.toString(FreePorts.forServer()));
+        assertThat(scripts.run("sh", "mqnamesrv", "status").err()).contains("Make " + runtime + " a symbolic link");
+
+        Files.createSymbolicLink(runtime, Scripts.jdk());
+
+        try (DaemonProcess daemon = scripts.start("sh", "mqnamesrv")) {
+            daemon.awaitStarted();
+            ExitResult health = scripts.run("sh", "mqnamesrv", "health", "--ready");
+
+            assertThat(health.exitCode()).as(health.toString()).isZero();
+        } finally {
+            Files.delete(runtime);
+        }
+    }
+
+    @Test
+    void link_to_an_old_java_gets_no_advice_to_set_java_home() throws Exception {
+        Path runtime = scripts.useCopyAt(home.resolve("tree")).root().resolve("runtime");
+        Files.createSymbolicLink(runtime, createJdk17());
+
+        assertThat(scripts.run("sh", "mqnamesrv").err())
+                .contains(" is 17.0.15. Replace " + runtime + " with a symbolic link to the directory of such a Java.")
+                .doesNotContain("JAVA_HOME");
+    }
+
+    private Path createJdk17() throws IOException {
+        Path jdk = Path.of(FakeJdk.createIn(home));
+        Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        return jdk;
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"JAVA_OPT", "JAVA_OPT_EXT"})
     void daemon_starts_with_options_of_java_8(String variable) throws Exception {
@@ -260,7 +298,9 @@ final class ScriptJvmIT {
                                 1,
                                 "",
                                 "runserver.sh: Java 25 or later is needed, but " + java + " is " + version
-                                        + ". Set JAVA_HOME for namesrv alone, or use the archive that contains a Java runtime."
+                                        + ". Make " + scripts.root().resolve("runtime")
+                                        + " a symbolic link to the directory of such a Java, set JAVA_HOME for namesrv alone,"
+                                        + " or use the archive that contains a Java runtime."
                                         + " Do not change the Java of 4.x brokers on this machine: they do not start on Java 25.\n"));
     }
 

@@ -5,8 +5,8 @@ import io.namesrv.server.sandbox.ServerTraining;
 import java.util.List;
 
 /**
- * Runs the common commands in one JVM, so that the JVM can store their classes in a cache. Every command loads the whole
- * cache, so rare commands do not belong here.
+ * Runs the common commands in one JVM, so that the JVM can store their classes in a class archive. Every command loads
+ * all of it, so rare commands do not belong here.
  */
 final class CommandTraining {
     private CommandTraining() {}

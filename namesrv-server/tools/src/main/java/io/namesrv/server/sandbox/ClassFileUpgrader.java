@@ -16,7 +16,7 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * Converts class files for Java 5, such as those of picocli, to the format of Java 8. The code stays the same, and gets the
- * stack maps without which the JVM cannot store a class in an AOT cache.
+ * stack maps without which the JVM cannot store a class in a class archive.
  */
 final class ClassFileUpgrader {
     private static final ClassTransform UPGRADE = ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)

@@ -89,7 +89,7 @@ public final class TemporaryServer implements AutoCloseable {
 
     /**
      * Runs a main class in {@link #home}, with the JVM options of the commands of a distribution and the class path of their
-     * cache. Returns its exit code.
+     * class archive. Returns its exit code.
      *
      * @param arguments further JVM options, the class and its arguments
      */
@@ -174,7 +174,7 @@ public final class TemporaryServer implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (process != null) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly); // the JVM that writes a cache
+            process.descendants().forEach(ProcessHandle::destroyForcibly); // the JVM that writes a class archive
             process.destroyForcibly().onExit().join();
         }
         try {

@@ -14,6 +14,8 @@ import picocli.CommandLine.Option;
 
 /** The command {@code check-config}: reports whether the name server could start with the current settings. */
 public final class CheckConfigCommand extends ConfiguredCommand {
+    /** The variable in which the start script passes why it skips the class archive. It is empty if the script uses it. */
+    private static final String ARCHIVE_PROBLEM = "NAMESRV_ARCHIVE_PROBLEM";
 
     @Option(names = "--json", description = "print the findings as JSON")
     private boolean json;
@@ -37,11 +39,30 @@ public final class CheckConfigCommand extends ConfiguredCommand {
         } else {
             findings.forEach(this::print);
             if (valid) {
+                describeClassArchive().ifPresent(text -> terminal().line("class archive: " + text));
                 report.capacity().ifPresent(capacity -> terminal().line(capacity.describe()));
                 terminal().line(new StyledText(findings.isEmpty() ? "ok" : "ok: no errors", AnsiStyle.GOOD));
             }
         }
         return valid ? ExitCode.SUCCESS : ExitCode.INVALID_CONFIG;
+    }
+
+    /**
+     * Returns whether the server will use the class archive; empty if no script has started this command. The script gives
+     * this JVM the server's class archive, and a JVM that rejects it shares no classes at all.
+     */
+    private Optional<String> describeClassArchive() {
+        String problem = cliContext.environment().get(ARCHIVE_PROBLEM);
+        if (problem == null) {
+            return Optional.empty();
+        }
+        if (!problem.isEmpty()) {
+            return Optional.of("not used, because " + problem);
+        }
+        return Optional.of(
+                cliContext.properties().getOrDefault("java.vm.info", "").contains("sharing")
+                        ? "used"
+                        : "not used, because Java rejects it; repeat this command with NAMESRV_DEBUG=yes to see Java's messages");
     }
 
     private void print(Finding finding) {
@@ -55,10 +76,12 @@ public final class CheckConfigCommand extends ConfiguredCommand {
 
     private void printJson(Report report) {
         record Line(String level, String text) {}
-        record Output(List<Line> findings, Optional<String> capacity) {}
+        record Output(List<Line> findings, Optional<String> capacity, Optional<String> classArchive) {}
         List<Line> lines = report.findings().stream()
                 .map(finding -> new Line(finding.level().label(), finding.text()))
                 .toList();
-        terminal().json(RecordJson.toText(new Output(lines, report.capacity().map(PlannedCapacity::describe))));
+        terminal()
+                .json(RecordJson.toText(
+                        new Output(lines, report.capacity().map(PlannedCapacity::describe), describeClassArchive())));
     }
 }

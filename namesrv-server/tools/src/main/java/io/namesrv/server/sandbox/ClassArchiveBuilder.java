@@ -6,28 +6,31 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates the ahead-of-time (AOT) caches in the directory {@code lib} of a distribution. The manual calls them the class
- * archive. A cache is valid only for one JDK and for unchanged jars at the same path, so each installation needs its own.
+ * Creates the class archives in the directory {@code lib} of a distribution, with the JVM option {@code -XX:AOTCacheOutput}. A
+ * class archive is valid only for one JDK and for unchanged jars at the same path, so each installation needs its own.
  *
- * <p>The server's cache has its linked classes and the profiles of its hot methods. Commands have a smaller cache, because a
- * JVM loads all classes of its cache. The builder starts a {@link TemporaryServer} from the distribution, and runs
- * {@link ServerTraining} and the commands against it. Each JVM writes its cache when it exits.
+ * <p>The server's archive has its linked classes and the profiles of its hot methods. Commands have a smaller one, because a
+ * JVM loads all classes of its archive. The builder starts a {@link TemporaryServer} from the distribution, and runs
+ * {@link ServerTraining} and the commands against it. Each JVM writes its archive when it exits.
  */
-public final class AotCacheBuilder {
-    private static final String SERVER_CACHE = "namesrv.jsa";
-    private static final String COMMAND_CACHE = "namesrv.commands.jsa";
+public final class ClassArchiveBuilder {
+    private static final String SERVER_ARCHIVE = "namesrv.jsa";
+    private static final String COMMAND_ARCHIVE = "namesrv.commands.jsa";
 
     /** The {@linkplain ClassFileUpgrader converted} classes of picocli, which are first on the class path of commands. */
     private static final String COMMAND_CLASSES = "namesrv.commands.zip";
 
-    /** Cached adapters are machine code, and a container image can run on another CPU than it was built on. */
+    /** Archived adapters are machine code, and a container image can run on another CPU than it was built on. */
     private static final String PORTABLE = "-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching";
 
     private final Path distribution;
@@ -35,7 +38,7 @@ public final class AotCacheBuilder {
     private final Class<?> commandTraining;
     private final Class<?> commandParser;
 
-    private AotCacheBuilder(Path distribution, Class<?> commandTraining, Class<?> commandParser) {
+    private ClassArchiveBuilder(Path distribution, Class<?> commandTraining, Class<?> commandParser) {
         this.commandTraining = commandTraining;
         this.commandParser = commandParser;
         this.distribution = distribution;
@@ -43,16 +46,16 @@ public final class AotCacheBuilder {
     }
 
     /**
-     * Creates or replaces the caches of the distribution that contains this class. This takes about 20 seconds.
+     * Creates or replaces the archives of the distribution that contains this class. This takes about 20 seconds.
      *
      * @param commandTraining a main class that runs commands; it gets the configuration file and the address of a server
      * @param commandParser a class of the library that parses the commands
-     * @return the path of the server's cache
-     * @throws IOException if the distribution is read-only or a JVM fails; the server's previous cache then stays in use
+     * @return the path of the server's archive
+     * @throws IOException if the distribution is read-only or a JVM fails; the server's previous archive then stays in use
      */
     public static Path build(Class<?> commandTraining, Class<?> commandParser)
             throws IOException, InterruptedException {
-        Path jar = jarOf(AotCacheBuilder.class);
+        Path jar = jarOf(ClassArchiveBuilder.class);
         Path lib = jar.getParent();
         if (!Files.isRegularFile(jar) || lib == null || lib.getParent() == null) {
             throw new IOException(jar + " is not part of a distribution");
@@ -61,11 +64,11 @@ public final class AotCacheBuilder {
             throw new IOException("cannot write to " + lib);
         }
         try {
-            new AotCacheBuilder(lib.getParent(), commandTraining, commandParser).train();
+            new ClassArchiveBuilder(lib.getParent(), commandTraining, commandParser).train();
         } catch (CompletionException e) {
             throw new IOException("the server did not respond: " + e.getMessage(), e);
         }
-        return lib.resolve(SERVER_CACHE);
+        return lib.resolve(SERVER_ARCHIVE);
     }
 
     private static Path jarOf(Class<?> type) {
@@ -74,8 +77,8 @@ public final class AotCacheBuilder {
     }
 
     /**
-     * The trained server starts from a peer, so that its cache also has the classes for that. The commands query that peer
-     * while the server's JVM writes its cache, which uses only one core.
+     * The trained server starts from a peer, so that its archive also has the classes for that. The commands query that peer
+     * while the server's JVM writes its archive, which uses only one core.
      */
     private void train() throws IOException, InterruptedException {
         try (TemporaryServer peer = new TemporaryServer("namesrv-archive-peer")) {
@@ -83,13 +86,13 @@ public final class AotCacheBuilder {
             try (ServerTraining peerCluster = new ServerTraining(peerAddress);
                     TemporaryServer server = new TemporaryServer("namesrv-archive", "bootstrapPeers=" + peerAddress)) {
                 peerCluster.addBroker(0);
-                String address = server.start(distribution, PORTABLE + " -XX:AOTCacheOutput=" + SERVER_CACHE);
+                String address = server.start(distribution, PORTABLE + " -XX:AOTCacheOutput=" + SERVER_ARCHIVE);
                 try (ServerTraining cluster = new ServerTraining(address)) {
                     cluster.run(server.adminAddress());
                 }
                 server.terminate();
                 trainCommands(peer, peerAddress);
-                installCache(server, server.awaitExit(), SERVER_CACHE);
+                installArchive(server, server.awaitExit(), SERVER_ARCHIVE);
             }
         }
     }
@@ -99,25 +102,26 @@ public final class AotCacheBuilder {
         ClassFileUpgrader.upgrade(jarOf(commandParser), classes);
         install(classes);
         // A command ends before it would gain from profiles.
-        String options = PORTABLE + " -XX:-AOTRecordTraining -XX:AOTCacheOutput=" + COMMAND_CACHE;
+        String options = PORTABLE + " -XX:-AOTRecordTraining -XX:AOTCacheOutput=" + COMMAND_ARCHIVE;
         List<String> arguments = Stream.concat(
                         Stream.of(options.split(" ", -1)),
                         Stream.of(commandTraining.getName(), "conf/namesrv.properties", address))
                 .toList();
-        installCache(server, server.runCommand(distribution, arguments), COMMAND_CACHE, lib.resolve(COMMAND_CLASSES));
+        installArchive(
+                server, server.runCommand(distribution, arguments), COMMAND_ARCHIVE, lib.resolve(COMMAND_CLASSES));
     }
 
     /**
-     * Installs the cache that a JVM has written, and then the file with which {@code runserver.sh} checks it. That file
-     * has a line for the JDK, and the sizes and paths of the cache and the class path as {@code wc -c} prints them.
+     * Installs the archive that a JVM has written, and then the file with which {@code runserver-archive.sh} checks it. That file
+     * has a line for the JDK, and the sizes and paths of the archive and the class path as {@code wc -c} prints them.
      */
-    private void installCache(TemporaryServer server, int exitCode, String name, Path... furtherClassPath)
+    private void installArchive(TemporaryServer server, int exitCode, String name, Path... furtherClassPath)
             throws IOException {
-        Path cache = server.home().resolve(name);
-        if (exitCode != 0 || !Files.exists(cache)) {
+        Path archive = server.home().resolve(name);
+        if (exitCode != 0 || !Files.exists(archive)) {
             throw server.failure("the JVM did not write " + name);
         }
-        Path installed = install(cache);
+        Path installed = install(archive);
         StringBuilder lines = new StringBuilder(describeJdk());
         try (Stream<Path> files = Files.list(lib)) {
             Stream<Path> jars =
@@ -146,6 +150,10 @@ public final class AotCacheBuilder {
             Files.copy(source, temporary, StandardCopyOption.REPLACE_EXISTING);
             // The server usually runs as another user, and the umask of root can be strict.
             Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rw-r--r--"));
+            // The JVM compares the second in which a file of the class path was modified, and Buildah rounds fractions
+            // up.
+            Instant modified = Files.getLastModifiedTime(temporary).toInstant();
+            Files.setLastModifiedTime(temporary, FileTime.from(modified.truncatedTo(ChronoUnit.SECONDS)));
             return Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(temporary);
