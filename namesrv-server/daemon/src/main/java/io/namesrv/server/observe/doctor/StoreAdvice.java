@@ -31,7 +31,7 @@ record StoreAdvice(GroupStates states, RememberedTopics remembered) {
             }
             return hasRunningSlave(name)
                     ? Phrase.of(
-                            "{} If its store is empty, stop its slave now, before it copies the empty tables. Then stop the writes to this master, and follow docs/operate.md#replace-the-store-of-a-master.",
+                            "{} If its store is empty, stop this master now. Then stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master.",
                             evidence)
                     : Phrase.of(
                             "{} If its store is empty, stop the writes to this master now, and follow docs/operate.md#replace-the-store-of-a-master.",

@@ -576,8 +576,8 @@ export const CHINESE_DIAGNOSES = {
     '{0}如果它的存储是空的，而你打算恢复存储，请立即停止向该 Master 写入，因为恢复会丢弃这些消息。',
   '{} If its store is empty, start the brokers of this group only as described in docs/operate.md#replace-the-store-of-a-master.':
     '{0}如果它的存储是空的，启动该组的 Broker 时务必按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
-  '{} If its store is empty, stop its slave now, before it copies the empty tables. Then stop the writes to this master, and follow docs/operate.md#replace-the-store-of-a-master.':
-    '{0}如果它的存储是空的，请在其 Slave 复制空表之前立即停止该 Slave。然后停止向该 Master 写入，并按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
+  '{} If its store is empty, stop this master now. Then stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master.':
+    '{0}如果它的存储是空的，请立即停止该 Master。然后在其 Slave 复制空表之前停止该 Slave，并按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
   '{} If its store is empty, stop the writes to this master now, and follow docs/operate.md#replace-the-store-of-a-master.':
     '{0}如果它的存储是空的，请立即停止向该 Master 写入，并按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
   '{} This is not yet confirmed, because the master can still register further topics.':

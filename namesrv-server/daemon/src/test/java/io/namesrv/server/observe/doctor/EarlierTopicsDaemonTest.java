@@ -290,7 +290,7 @@ class EarlierTopicsDaemonTest {
                 .singleElement()
                 .asString()
                 .startsWith(
-                        "The master of b1 returned without 3 of its 3 topics. It still lacks 1 topic. If its store is empty, stop its slave");
+                        "The master of b1 returned without 3 of its 3 topics. It still lacks 1 topic. If its store is empty, stop this master now. Then stop its slave");
     }
 
     @Test

@@ -191,13 +191,13 @@ class LostStoreDaemonTest {
     }
 
     @Test
-    void first_step_is_to_stop_the_slave() throws Exception {
+    void first_step_is_to_stop_the_master_and_then_the_slave() throws Exception {
         returnEmptyToSlave();
 
         assertThat(server.firstSteps("topic_unavailable"))
                 .containsExactly(
-                        EVIDENCE + " If its store is empty, stop its slave now, before it copies the empty tables."
-                                + " Then stop the writes to this master, and follow docs/operate.md#replace-the-store-of-a-master.");
+                        EVIDENCE + " If its store is empty, stop this master now. Then stop its slave before it copies the empty tables,"
+                                + " and follow docs/operate.md#replace-the-store-of-a-master.");
     }
 
     @ParameterizedTest

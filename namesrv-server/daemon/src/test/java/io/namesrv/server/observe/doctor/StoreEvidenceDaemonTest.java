@@ -99,7 +99,7 @@ class StoreEvidenceDaemonTest {
                 .singleElement()
                 .asString()
                 .startsWith("The master of b1 returned without 20 of its 20 topics. It still lacks 1 topic."
-                        + " If its store is empty, stop its slave");
+                        + " If its store is empty, stop this master now. Then stop its slave");
     }
 
     /** Stops the master and the server, and starts the server after the master has run for some time. */
