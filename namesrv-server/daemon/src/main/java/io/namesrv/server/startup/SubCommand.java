@@ -24,7 +24,7 @@ public enum SubCommand {
     DRAIN(Task.MAINTENANCE, "remove or restore a broker's write permission at all servers"),
     COMPARE(Task.MAINTENANCE, "show differences between name servers, including Apache's"),
     SYNC(Task.MAINTENANCE, "load missing brokers, drains and key/value settings from peers"),
-    DISMISS(Task.MAINTENANCE, "stop reporting a lost broker at this server; changes no route"),
+    DISMISS(Task.MAINTENANCE, "accept lost brokers or topics as intended, at this server"),
 
     CHECK_CONFIG(Task.INSTALLATION, "check settings, files and ports without starting"),
     SNAPSHOT(Task.INSTALLATION, "inspect the saved routes that a restart loads"),

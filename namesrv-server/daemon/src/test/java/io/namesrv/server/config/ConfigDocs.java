@@ -314,7 +314,6 @@ final class ConfigDocs {
               loads `NAME.prev`, or else Apache NameServer's backup `NAME.bak`. A damaged `-c` file or an unreadable
               file prevents the start.
             - You can edit or delete `kvConfig.json` while the server is stopped.
-            - namesrv ignores a leftover file `NAME.new`, and logs a warning.
 
             ## Reference
 

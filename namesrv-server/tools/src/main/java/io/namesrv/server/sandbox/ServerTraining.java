@@ -42,6 +42,9 @@ public final class ServerTraining implements AutoCloseable {
     /** Each client sends one query in a round. The JVM profiles a method fully after some thousand calls. */
     private static final int ROUNDS = 4_000;
 
+    /** Enough for the profiles of a route query, however slow or busy the machine is. */
+    private static final int ROUNDS_MIN = 500;
+
     private static final int ROUNDS_PER_REGISTRATION = 25;
 
     /** A slow machine runs fewer rounds, and gets fewer profiles. */
@@ -91,7 +94,10 @@ public final class ServerTraining implements AutoCloseable {
                 .mapToObj(number -> connect(number == 0 ? SerializeType.ROCKETMQ : SerializeType.JSON))
                 .toList();
         long start = System.nanoTime();
-        for (int round = 0; round < ROUNDS && System.nanoTime() - start < LOAD_TIME_MAX.toNanos(); round++) {
+        for (int round = 0; round < ROUNDS; round++) {
+            if (round >= ROUNDS_MIN && System.nanoTime() - start > LOAD_TIME_MAX.toNanos()) {
+                return;
+            }
             List<CompletableFuture<?>> responses = new ArrayList<>();
             for (int client = 0; client < CLIENTS; client++) {
                 int query = round * CLIENTS + client;
