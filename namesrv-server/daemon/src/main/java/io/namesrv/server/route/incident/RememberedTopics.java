@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 
 /**
  * Remembers the topics that each group had when its master left, until a master has them again. Lost, missing and
- * reduced topics are all derived from these records; docs/failures.md has the rules. Thread-safe and bounded, and takes no
+ * reduced topics are all derived from these records; docs/failures.md has the common rules. Thread-safe and bounded, and takes no
  * lock.
  *
  * <p>A master that is restored, borrowed or cut off has usually kept running, and counts as having left only if its data
