@@ -250,7 +250,7 @@ final class RegisterBrokerOperation {
 
     private Registered accept(RegistrationTopicWriter topics, boolean deleteMissing) {
         boolean first = holder == null;
-        members.stream().filter(this::leavesAsMaster).forEach(transaction::recordTopicsOf);
+        transaction.recordTopicsOf(members.stream().filter(this::leavesAsMaster).toList());
         replacedMembers.forEach(transaction::removeBroker);
         transaction.removeAndRegroup(displacedBrokers);
         movingMembers.forEach(live -> transaction.moveMember(live, broker.clusterName()));

@@ -128,13 +128,8 @@ final class RemovedBrokers {
         }
     }
 
-    /** Records the topics of a group that is being removed. */
-    void addTopics(String brokerName, TopicHashSet topics) {
-        int[] hashes = new int[topics.size()];
-        int count = 0;
-        for (TopicEntry entry : topics) {
-            hashes[count++] = (int) entry.hash();
-        }
+    /** Records the {@linkplain TopicEntry#shortHashesOf topics} of a group that is being removed. */
+    void addTopics(String brokerName, int[] hashes) {
         if (bytesOf(hashes) > maxBytes) {
             return;
         }

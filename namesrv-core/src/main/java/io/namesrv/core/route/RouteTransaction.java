@@ -123,18 +123,27 @@ final class RouteTransaction {
 
     // ---- members
 
-    /** Records the topics with which a broker leaves its group. Call it before any member or topic of the group changes. */
-    void recordTopicsOf(BrokerLiveInfo leaving) {
-        DeletionSearch search = tables.deletionSearches.remove(leaving.brokerName());
-        if (search != null) {
-            search.markUnseen(tables, this, Omission.AWAITED);
+    /**
+     * Records the topics with which brokers of different groups leave. Call it before any member or topic of these groups
+     * changes.
+     */
+    LeavingTopics recordTopicsOf(List<BrokerLiveInfo> leaving) {
+        Set<String> groups = leaving.stream().map(BrokerLiveInfo::brokerName).collect(Collectors.toSet());
+        for (String group : groups) {
+            DeletionSearch search = tables.deletionSearches.remove(group);
+            if (search != null) {
+                search.markUnseen(tables, this, Omission.AWAITED);
+            }
         }
-        List<String> slaves = tables.members(leaving.brokerName()).stream()
-                .filter(live -> !live.broker().isMaster())
-                .map(BrokerLiveInfo::brokerAddr)
-                .toList();
-        earlierTopics.add(
-                new EarlierTopics(leaving, slaves, tables.topicQueueTable.topicsByQueues(leaving.brokerName())));
+        LeavingTopics topics = new LeavingTopics(tables.topicQueueTable, groups);
+        for (BrokerLiveInfo broker : leaving) {
+            List<String> slaves = tables.members(broker.brokerName()).stream()
+                    .filter(live -> !live.broker().isMaster())
+                    .map(BrokerLiveInfo::brokerAddr)
+                    .toList();
+            earlierTopics.add(new EarlierTopics(broker, slaves, topics.namesOf(broker.brokerName())));
+        }
+        return topics;
     }
 
     /** Adds or replaces a broker. */
@@ -186,7 +195,7 @@ final class RouteTransaction {
      * mappings, and a cluster is removed with its last group.
      */
     void removeAndRegroup(List<BrokerLiveInfo> brokers) {
-        recordTopicsOf(brokers);
+        LeavingTopics leavingTopics = recordTopicsOf(ownersOfTopics(brokers));
         Map<String, BrokerData> groups = new LinkedHashMap<>();
         for (BrokerLiveInfo live : brokers) {
             removeBroker(live);
@@ -202,9 +211,8 @@ final class RouteTransaction {
             }
         }
         for (String brokerName : emptyGroups.keySet()) {
-            BrokerTopics topics = tables.topicQueueTable.topicsOf(brokerName);
-            if (topics != null) {
-                tables.removed.addTopics(brokerName, topics.entries());
+            if (tables.topicQueueTable.topicCount(brokerName) > 0) {
+                tables.removed.addTopics(brokerName, leavingTopics.hashesOf(brokerName));
                 tables.removed.setInService(brokerName, TableQueries.isInService(tables, brokerName));
             }
         }
@@ -212,7 +220,9 @@ final class RouteTransaction {
         emptyGroups.values().forEach(this::removeGroup);
     }
 
-    private void recordTopicsOf(List<BrokerLiveInfo> leaving) {
+    /** Returns the leaving master of each group, or else one member if the whole group leaves. */
+    private List<BrokerLiveInfo> ownersOfTopics(List<BrokerLiveInfo> leaving) {
+        List<BrokerLiveInfo> owners = new ArrayList<>();
         leaving.stream()
                 .collect(Collectors.groupingBy(BrokerLiveInfo::brokerName))
                 .forEach((group, members) -> members.stream()
@@ -222,7 +232,8 @@ final class RouteTransaction {
                                 .findAny()
                                 .filter(_ ->
                                         members.size() == tables.members(group).size()))
-                        .ifPresent(this::recordTopicsOf));
+                        .ifPresent(owners::add));
+        return owners;
     }
 
     /** Moves a broker and its filter servers to another cluster. Call {@link #regroup} afterwards. */

@@ -71,4 +71,9 @@ final class TopicEntry {
         int index = QueueListCache.indexOf(queues, brokerName);
         return index < 0 ? null : queues.get(index);
     }
+
+    /** Returns the low halves of the hashes of some topics. */
+    static int[] shortHashesOf(List<TopicEntry> entries) {
+        return entries.stream().mapToInt(entry -> (int) entry.hash()).toArray();
+    }
 }

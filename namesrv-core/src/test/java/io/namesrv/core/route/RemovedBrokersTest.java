@@ -11,6 +11,7 @@ import io.namesrv.core.data.BrokerLiveInfo;
 import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.route.SampleBrokers.TestTables;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -74,15 +75,15 @@ class RemovedBrokersTest {
 
     @Test
     void topics_of_a_group_that_is_removed_twice_count_once() {
-        removed.addTopics(BROKER, topics(TOPICS));
-        removed.addTopics(BROKER, topics(TOPICS));
+        removed.addTopics(BROKER, TopicEntry.shortHashesOf(List.copyOf(topics(TOPICS))));
+        removed.addTopics(BROKER, TopicEntry.shortHashesOf(List.copyOf(topics(TOPICS))));
 
         assertThat(rememberedTopics(BROKER)).isEqualTo(TOPICS);
     }
 
     @Test
     void topics_above_the_limit_are_not_remembered() {
-        removed.addTopics(BROKER, topics(TOPICS + 1));
+        removed.addTopics(BROKER, TopicEntry.shortHashesOf(List.copyOf(topics(TOPICS + 1))));
 
         assertThat(rememberedTopics(BROKER)).isZero();
     }

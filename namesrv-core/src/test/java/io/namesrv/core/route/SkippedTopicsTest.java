@@ -21,6 +21,7 @@ import io.namesrv.core.data.TopicConfig;
 import io.namesrv.core.data.TopicNameHash;
 import io.namesrv.core.route.SampleBrokers.RegistrationBuilder;
 import io.namesrv.core.route.SampleBrokers.TestTables;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -151,7 +152,8 @@ class SkippedTopicsTest {
         topics.add(new TopicEntry("orders", hash));
         RemovedBrokers previous = new RemovedBrokers(() -> 0, 1500);
 
-        Stream.of("a", "b", "c").forEach(group -> previous.addTopics(group, topics));
+        Stream.of("a", "b", "c")
+                .forEach(group -> previous.addTopics(group, TopicEntry.shortHashesOf(List.copyOf(topics))));
 
         assertThat(Stream.of("a", "b", "c")
                         .filter(group -> previous.topicsOf(group).test(hash)))
