@@ -129,9 +129,15 @@ final class RegistrationTopicWriter {
                 || current.permInDoubt()
                 || current.permOverride() != PermOverride.NONE
                 || !topic.matches(current.declared())
-                || !Objects.equals(attributesOf(topic, current.attributes()), current.attributes())) {
+                || changesAttributes(topic, current.attributes())) {
             different.set(filterBit(index));
         }
+    }
+
+    /** Attributes that exceed their limit would stay unknown, so they are no change. */
+    private boolean changesAttributes(TopicConfig topic, TopicAttributes current) {
+        TopicAttributes registered = attributesOf(topic, current);
+        return !Objects.equals(registered, current) && (current.known() || quota.hasMemoryFor(registered));
     }
 
     private int filterBit(int index) {

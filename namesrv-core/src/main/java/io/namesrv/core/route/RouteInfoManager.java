@@ -520,6 +520,11 @@ public final class RouteInfoManager {
         return published.bytes();
     }
 
+    /** Returns the part of {@link #bytes} that counts towards the memory limit. Attributes have a limit of their own. */
+    public long routeBytes() {
+        return read(tables.quota::routeBytes);
+    }
+
     /** Returns statistics of the tables, or an empty result if a write operation holds the lock. Does not block. */
     public Optional<RouteTableStats> tryStats() {
         return tryRead(() -> TableQueries.stats(tables));

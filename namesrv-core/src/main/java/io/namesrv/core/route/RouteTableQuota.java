@@ -106,14 +106,18 @@ final class RouteTableQuota {
      * @param before the current entry of the topic on that broker group; null if there is none
      */
     TopicQueueEntry limitAttributes(@Nullable TopicQueueEntry before, TopicQueueEntry after) {
-        long added = RouteTableSizeEstimator.ofAttributes(after);
-        boolean fits = added == 0
-                || added <= limits.bytes() / ATTRIBUTES_DIVISOR - tables.topicQueueTable.attributeBytes()
+        boolean fits = hasMemoryFor(after.attributes())
                 || isShared(after)
                 || (before != null
                         && before.attributes().equals(after.attributes())
                         && before.declared().equals(after.declared()));
         return fits ? after : after.withAttributes(TopicAttributes.UNKNOWN);
+    }
+
+    /** Returns whether a further queue entry with these attributes stays within their limit. */
+    boolean hasMemoryFor(TopicAttributes attributes) {
+        long added = RouteTableSizeEstimator.ofAttributes(attributes);
+        return added == 0 || added <= limits.bytes() / ATTRIBUTES_DIVISOR - tables.topicQueueTable.attributeBytes();
     }
 
     /** Returns the limit that the mapping of a static topic would exceed, if any. */
@@ -207,7 +211,8 @@ final class RouteTableQuota {
         return check("routeTablesMax", routeBytes() - limits.bytes() / 4, added, limits.bytes());
     }
 
-    private long routeBytes() {
+    /** Returns the bytes that count towards the memory limit. */
+    long routeBytes() {
         return tables.bytes() - tables.topicQueueTable.attributeBytes();
     }
 }

@@ -46,7 +46,10 @@ public final class RouteTableSizeEstimator {
 
     /** Returns the size of a queue entry if it has attributes, otherwise 0. Without them, it might be shared. */
     public static long ofAttributes(TopicQueueEntry queue) {
-        TopicAttributes attributes = queue.attributes();
+        return ofAttributes(queue.attributes());
+    }
+
+    static long ofAttributes(TopicAttributes attributes) {
         return (attributes.order() || !attributes.text().isEmpty())
                 ? DIFFERENT_QUEUE + ATTRIBUTES + TEXT + characters(attributes.text())
                 : 0;

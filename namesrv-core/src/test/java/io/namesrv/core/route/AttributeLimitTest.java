@@ -86,6 +86,7 @@ class AttributeLimitTest {
         assertAllRoutesExist();
         assertThat(known(BROKER)).isEqualTo(KNOWN_MAX);
         assertThat(known(OTHER_BROKER)).isEqualTo(TOPICS);
+        assertThat(tables.routes.bytes() - tables.routes.routeBytes()).isEqualTo(252 * KNOWN_MAX);
     }
 
     @Test

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  *
  * <p>The memory use is estimated, by {@link ConnectionPolicy}, {@code TlsCost} and {@code RouteTableSizeEstimator}. Full
  * tables, connections and watches fit together. With the connections at their minimum, the watches use the part of the
- * heap that no limit has. The heap can therefore be too small if all other limits are reached at the same time too.
+ * heap that no limit has. The heap can therefore be too small if all other limits are reached at the same time too. The
+ * attributes of topics are like the watches: they take their memory from the connections, and are not part of the tables' limit.
  */
 public final class MemoryBudget {
 

@@ -171,7 +171,7 @@ public final class ServerChecks {
                 new Usage(LimitKeys.TOPICS_MAX, sizes.topics()),
                 new Usage(LimitKeys.BROKERS_MAX, sizes.brokers()),
                 new Usage(LimitKeys.CLUSTERS_MAX, sizes.clusters()),
-                new Usage(LimitKeys.ROUTE_TABLES_MAX, routes.bytes()),
+                new Usage(LimitKeys.ROUTE_TABLES_MAX, routes.routeBytes()),
                 largest(LimitKeys.TOPICS_PER_BROKER_MAX, topicCounts),
                 largest(LimitKeys.BROKERS_PER_GROUP_MAX, count(brokers.stream().map(BrokerLiveInfo::brokerName))),
                 largest(LimitKeys.BROKERS_PER_CHANNEL_MAX, count(brokerConnections)),
