@@ -210,8 +210,11 @@ public record RememberedGroup(
         return topics == other.topics && equals(other);
     }
 
-    /** Returns this record for a master that has just returned. The table of its predecessor is no evidence about it. */
-    RememberedGroup withoutEvidence() {
+    /** Returns this record for a master that has just returned. Only its own table is evidence about its store. */
+    RememberedGroup afterReturnOf(BrokerLiveInfo returned) {
+        if (returned.dataVersion().counter() == master.counter()) {
+            return this; // it has only reconnected
+        }
         return new RememberedGroup(
                 cluster, name, topics, removal, master.withMissed(0), lastMemberAt, lackingSince, comparison);
     }

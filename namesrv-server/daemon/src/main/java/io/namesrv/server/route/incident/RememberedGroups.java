@@ -53,10 +53,6 @@ final class RememberedGroups {
         return entries.values().stream().map(Entry::group).toList();
     }
 
-    int size() {
-        return entries.size();
-    }
-
     /** Returns a number that increases whenever a record changes. */
     long version() {
         return version.get();
@@ -87,10 +83,8 @@ final class RememberedGroups {
     RememberedGroup edit(RememberedGroup blank, UnaryOperator<RememberedGroup> edit, TopicsMeter meter) {
         long countedBefore = meter.bytes();
         RememberedGroup previous = replace(blank, current -> share(current, edit.apply(current), meter));
-        if (meter.bytes() > countedBefore
-                && (upperBound.addAndGet(meter.bytes() - countedBefore) > bytesMax
-                        || entries.size() > GROUPS_MAX + GROUPS_PER_PASS)) {
-            trimUnlessRunning();
+        upperBound.addAndGet(meter.bytes() - countedBefore);
+        if (meter.bytes() > countedBefore && trimIfExceeded()) {
             meter.forgetCounted(); // the pass can have removed these names
         }
         return previous;
@@ -136,19 +130,26 @@ final class RememberedGroups {
             if (previous == null) {
                 meter.countRow(row);
             }
-            return names == previous ? names : meter.count(share(names, meter));
+            return names == previous ? names : share(names, meter);
         }));
     }
 
     private List<String> share(List<String> names, TopicsMeter meter) {
-        Optional<List<String>> shared = names instanceof SharedNames ? Optional.of(names) : similarLists.share(names);
+        if (names instanceof SharedNames) {
+            meter.countRange(); // a deletion has split one range of a counted list
+            similarLists.add(names);
+            return names;
+        }
+        Optional<List<String>> shared = similarLists.share(names);
         shared.ifPresent(meter::skipBaseOf);
         similarLists.add(shared.orElse(names));
-        return shared.orElse(names);
+        return meter.count(shared.orElse(names));
     }
 
-    private void trimUnlessRunning() {
-        if (trimming.compareAndSet(false, true)) {
+    /** Returns whether the upper bound has exceeded the budget. Runs a pass then, unless another thread already does. */
+    boolean trimIfExceeded() {
+        boolean isExceeded = upperBound.get() > bytesMax || entries.size() > GROUPS_MAX + GROUPS_PER_PASS;
+        if (isExceeded && trimming.compareAndSet(false, true)) {
             try {
                 long estimated = upperBound.get();
                 upperBound.addAndGet(trim() - estimated); // other threads can add meanwhile
@@ -156,10 +157,12 @@ final class RememberedGroups {
                 trimming.set(false);
             }
         }
+        return isExceeded;
     }
 
     /** Cuts the topics of the least important groups, and returns the size of the rest. */
     private long trim() {
+        similarLists.clear(); // a list that the pass removes must not return uncounted
         List<RememberedGroup> sorted = all().stream().sorted(PRIORITY).toList();
         List<RememberedGroup> retained = sorted.subList(0, Math.min(GROUPS_MAX, sorted.size()));
         sorted.stream().skip(GROUPS_MAX).forEach(group -> compareAndSet(group, group.withTopics(GroupTopics.NONE)));
@@ -172,7 +175,6 @@ final class RememberedGroups {
                         current -> current.withTopics(meter.count(current.topics(), expected)));
             }
         }
-        similarLists.clear(); // a list that the pass has removed must not return uncounted
         all().forEach(group -> group.topics().names().values().forEach(similarLists::add));
         return meter.bytes();
     }

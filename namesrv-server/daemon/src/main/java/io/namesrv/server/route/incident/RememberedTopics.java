@@ -127,19 +127,20 @@ public final class RememberedTopics {
                         .isPresent()) {
             groups.edit(
                     master.brokerName(),
-                    group -> (hasReturned ? group.withoutEvidence() : group).withMaster(master, wasSlave));
+                    group -> (hasReturned ? group.afterReturnOf(master) : group).withMaster(master, wasSlave));
             reconcile(master.brokerName(), dropped);
         }
     }
 
     /** Follows a master that the start has copied from a peer. It has returned while this server was down. */
     void followCopied(BrokerLiveInfo master) {
-        groups.edit(master.brokerName(), group -> group.withoutEvidence().asCopied());
+        groups.edit(master.brokerName(), group -> group.afterReturnOf(master).asCopied());
     }
 
     /** Compares all records with the tables, and ends the expired ones. */
     void update(Consumer<Dropped> dropped) {
         groups().forEach(group -> reconcile(group.name(), dropped));
+        groups.trimIfExceeded(); // the last additions of a burst can have coincided with a pass
     }
 
     private void reconcile(String name, Consumer<Dropped> receiver) {
@@ -205,7 +206,7 @@ public final class RememberedTopics {
                 || !group.master().slaves().isEmpty()
                 || group.topics().count(status -> status.isExpected() && !status.isLacking()) == 0
                 || routes.sizes().brokers() > 1
-                || groups.size() > 1) {
+                || remembersOtherGroup(group.name())) {
             return false;
         }
         Map<TopicQueueEntry, List<String>> ofTables = routes.topicsByQueues(group.name());
@@ -213,6 +214,14 @@ public final class RememberedTopics {
                 .filter(entry -> entry.getKey().isRegistered())
                 .flatMap(entry -> entry.getValue().stream())
                 .noneMatch(group.applicationTopicsIn(ofTables));
+    }
+
+    /** A broker that has had another name at the same address is still the only one. */
+    private boolean remembersOtherGroup(String name) {
+        Set<String> replaced = lostBrokers.replacedGroups();
+        return groups().stream()
+                .filter(other -> !other.name().equals(name) && !replaced.contains(other.name()))
+                .anyMatch(other -> other.topics().count(Status::isExpected) > 0);
     }
 
     private static void dropAll(RememberedGroup group, Predicate<Status> selection, Consumer<Dropped> dropped) {

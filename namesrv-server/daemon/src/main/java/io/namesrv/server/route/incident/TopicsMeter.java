@@ -49,6 +49,10 @@ final class TopicsMeter {
         bytes += (long) GROUP_BYTES * count;
     }
 
+    void countRange() {
+        bytes += RANGE_BYTES;
+    }
+
     void countRow(RememberedRow row) {
         bytes += ROW_BYTES + 2L * row.queues().attributes().text().length();
     }

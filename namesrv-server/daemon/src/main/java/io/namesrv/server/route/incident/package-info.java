@@ -21,7 +21,8 @@
  * <h2>What is derived</h2>
  *
  * <p>No list of lost topics is stored. A topic is <i>lost</i> if it is in the record of a group that has a lost broker and no
- * topics in the tables; see {@code RemovalHistory.neededQueuesOf} for all topics, and {@code lostQueues} for one. It is
+ * topics in the tables. {@code LostBrokers.groups} selects these groups, and {@code RemovalHistory.neededQueuesOf} returns their
+ * topics; {@code lostQueues} does both for one topic. A topic is
  * <i>missing</i> or <i>reduced</i> if it remains in the record after a comparison with the whole table of a returned master.
  * That master is <i>awaited</i> while topics remain, and its table is not whole yet. The checks in {@code observe.doctor} turn
  * these results into findings: {@code UnavailableTopics} the lost topics, and {@code LackingMasters} the others.
@@ -30,7 +31,8 @@
  *
  * <ul>
  *   <li>The thread that has changed the routes calls {@code RemovalHistory.changed} after it has released the route lock. It
- *       reads only the groups of its change. A deletion searches each record for its topic.
+ *       reads only the groups of its change. A deletion searches each record for its topic, and an addition that exceeds the
+ *       budget trims all records.
  *   <li>The thread of the snapshots calls {@code RemovalHistory.update} every second, and so does each diagnosis. This compares
  *       all records with the tables, which finds the tables that have become whole, and the records that have expired.
  *   <li>A thread of the admin server runs {@code Dismissals}. It is the only class here that changes routes.

@@ -85,14 +85,19 @@ class StoreEvidenceDaemonTest {
         }
     }
 
-    @Test
-    void empty_master_whose_topics_are_created_again_keeps_its_evidence_across_a_restart() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"restart of namesrv", "reconnection"})
+    void empty_master_whose_topics_are_created_again_keeps_its_evidence(String event) throws Exception {
         server.register(master, slave);
         server.disconnect(master);
         server.register(store(1, List.of()));
         server.settle(store(20, TOPICS.subList(0, 19)), slave);
 
-        server.restart();
+        if (event.equals("reconnection")) {
+            server.disconnect(master);
+        } else {
+            server.restart();
+        }
         server.settle(store(20, TOPICS.subList(0, 19)), slave);
 
         assertThat(firstSteps())
@@ -161,6 +166,19 @@ class StoreEvidenceDaemonTest {
                 .singleElement()
                 .asString()
                 .startsWith("The master of b1 returned without 20 of its 20 topics.");
+    }
+
+    @Test
+    void only_broker_starts_over_although_it_has_had_another_name() throws Exception {
+        TestBroker renamed = neighbour.addr(master.addr());
+        server.register(renamed);
+        server.unregister(renamed);
+        server.register(master);
+        server.unregister(master);
+
+        server.settle(store(1, List.of()));
+
+        assertThat(server.problems()).isEmpty();
     }
 
     @Test

@@ -32,7 +32,7 @@ class RememberedGroupsTest {
 
     private static long bytesOf(RememberedGroups groups) {
         TopicsMeter meter = new TopicsMeter();
-        meter.countGroups(groups.size());
+        meter.countGroups(groups.all().size());
         groups.all().forEach(group -> meter.count(group.topics(), true));
         return meter.bytes();
     }
@@ -78,7 +78,7 @@ class RememberedGroupsTest {
 
         for (int number = 0; number < 6000; number++) {
             add(groups, number, IntStream.of(number), new TopicsMeter());
-            assertThat(groups.size()).isLessThanOrEqualTo(2400);
+            assertThat(groups.all().size()).isLessThanOrEqualTo(2400);
         }
 
         assertThat(IntStream.range(4000, 6000).map(number -> topicsOf(groups, number)))
