@@ -9,7 +9,6 @@ import io.namesrv.remoting.protocol.ResponseCode;
 import io.namesrv.server.cli.command.ServerFacts.UnavailableException.Kind;
 import io.namesrv.server.client.RefusedException;
 import io.namesrv.server.client.ResponseBodyParser;
-import io.namesrv.server.observe.layout.UnreliableBrokersQuery;
 import io.namesrv.server.observe.readiness.ReadinessQuery;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Body;
 import io.namesrv.server.observe.readiness.ReadinessQuery.Listed;
@@ -72,7 +71,7 @@ final class NamesrvPortFacts implements ServerFacts {
         Optional<Body> reported = await(ReadinessQuery.send(server));
         if (reported.isEmpty()) {
             await(findRoute(server, TopicKind.AUTO_CREATE_TOPIC)); // fails during needWaitForService
-            return new NamesrvPortFacts(server, bodyOf(clusters, server), false);
+            return new NamesrvPortFacts(server, bodyOf(clusters), false);
         } else if (!reported.get().failedChecks().isEmpty()) {
             throw new UnavailableException(
                     Kind.NOT_READY, String.join("; ", reported.get().failedChecks()));
@@ -80,19 +79,13 @@ final class NamesrvPortFacts implements ServerFacts {
         return new NamesrvPortFacts(server, reported.get(), true);
     }
 
-    /** Apache's server restores no brokers. A namesrv before 3.0.0 does, and names them among its unreliable brokers. */
-    private static Body bodyOf(ClusterInfo clusters, PeerClient server) throws UnavailableException {
-        List<String> unreliable = await(UnreliableBrokersQuery.send(server))
-                .map(UnreliableBrokersQuery.Body::brokers)
-                .orElse(List.of());
+    /** Apache's server restores no brokers, so all that it lists are alive. */
+    private static Body bodyOf(ClusterInfo clusters) {
         List<Listed> brokers = new ArrayList<>();
         clusters.brokerAddrTable()
-                .forEach((name, group) -> group.brokerAddrs().forEach((id, address) -> {
-                    Member member = new Member(name, id, address);
-                    BrokerState state =
-                            unreliable.contains(member.name()) ? BrokerState.PROVISIONAL : BrokerState.ALIVE;
-                    brokers.add(new Listed(member, state.name()));
-                }));
+                .forEach((name, group) -> group.brokerAddrs()
+                        .forEach((id, address) ->
+                                brokers.add(new Listed(new Member(name, id, address), BrokerState.ALIVE.name()))));
         return new Body(List.of(), brokers, List.of(), List.of());
     }
 

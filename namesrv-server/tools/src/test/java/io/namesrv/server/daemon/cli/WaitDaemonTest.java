@@ -6,11 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
-import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
-import io.namesrv.server.protocol.PeerQuery;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.FakeNamesrv;
 import io.namesrv.server.support.Http;
@@ -26,8 +24,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -422,20 +418,6 @@ class WaitDaemonTest {
             assertThat(checkOnce("-n", apache.address(), "--masters", "1").exitCode())
                     .isOne();
             assertThat(checkOnce("-n", apache.address(), "--masters", "0")).isEqualTo(READY);
-        }
-    }
-
-    @Test
-    void restored_broker_of_an_earlier_release_does_not_count() throws Exception {
-        daemon.register(TestBroker.master());
-        daemon.restart();
-
-        try (FakeNamesrv earlier = FakeNamesrv.unresponsive()
-                .respondWith(request -> CompletableFuture.completedFuture(daemon.respondTo(
-                        PeerQuery.of(request).equals(Optional.of(PeerQuery.READINESS))
-                                ? RemotingCommand.request(request.code(), Map.of())
-                                : request)))) {
-            assertThat(checkOnce("-n", earlier.address(), "--broker", "b1")).isEqualTo(missing("b1: " + RESTORED));
         }
     }
 
