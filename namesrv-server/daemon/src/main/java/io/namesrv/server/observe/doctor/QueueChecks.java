@@ -66,7 +66,10 @@ final class QueueChecks {
     static Phrase withHalfAdded(Phrase cause, List<String> groups) {
         return groups.isEmpty()
                 ? cause
-                : Phrase.of("{} Queues on {} are not yet open for writing.", cause, Phrase.join(groups));
+                : Phrase.of(
+                        "{} Queues on {} are not yet open for writing. If you are retiring them, skip the commands.",
+                        cause,
+                        Phrase.join(groups));
     }
 
     private static List<String> halfAdded(ClusterBalance cluster, ClusterBalance.Share share) {

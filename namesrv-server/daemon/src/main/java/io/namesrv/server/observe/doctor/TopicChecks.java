@@ -6,6 +6,7 @@ import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.CommandSuggester;
 import io.namesrv.server.observe.doctor.finding.Finding;
 import io.namesrv.server.observe.doctor.finding.Findings;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.observe.doctor.source.ClusterSources;
 import io.namesrv.server.observe.layout.ClusterLayout;
 import io.namesrv.server.observe.layout.GroupState;
@@ -123,8 +124,17 @@ final class TopicChecks {
                         OutageChecks.advise(Finding.ofTopic(topic, cause), outage.get(), inspection),
                         Doubts.aboutBroker(outage.get()));
             } else if (!conf.valid() || !missing.isEmpty()) {
-                findings.addAll(
-                        List.of(topic), name -> describeOrderConf(name, conf, route, missing, inspection.suggester()));
+                // The repair of the topic brings its queues back. A change would move the message keys for good.
+                boolean awaitsRepair = conf.valid()
+                        && placement != null
+                        && inspection.expected().isReduced(topic, placement.queues());
+                findings.addAll(List.of(topic), name -> {
+                    Finding finding = describeOrderConf(name, conf, route, missing, inspection.suggester());
+                    return awaitsRepair
+                            ? finding.repairedBy(Repair.omitting(Phrase.of(
+                                    "No command for {}: first restore the queues that its master has lost.", name)))
+                            : finding;
+                });
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -196,13 +197,19 @@ final class TopicCommands {
                 target.topicSysFlag());
     }
 
-    /** Returns whether a group takes the sends of a topic, and none of them go to this group although it lacks the topic. */
+    /**
+     * Returns whether a group takes the sends of a topic, and none of them go to this group although it lacks the topic. Only a
+     * known failure counts. An order configuration sends producers to a group whatever its permission, so a wait protects nobody.
+     */
     private boolean sendsWork(String topic, String group) {
         List<TopicQueueEntry> entries = entriesOf(topic);
-        return entries.stream().anyMatch(entry -> rules.stateOf(topic, entry).acceptsSends())
+        Predicate<TopicQueueEntry> mayAccept = entry -> rules.getsSends(topic, entry)
+                && rules.whileMasterRuns(topic, entry).mayAcceptSends();
+        return !rules.isInOrderConf(topic, group)
+                && entries.stream().anyMatch(mayAccept)
                 && entries.stream()
                         .filter(entry -> entry.brokerName().equals(group) && rules.isInUse(topic, entry))
-                        .allMatch(entry -> rules.stateOf(topic, entry).acceptsSends());
+                        .allMatch(mayAccept);
     }
 
     private List<TopicQueueEntry> entriesOf(String topic) {

@@ -724,6 +724,41 @@ class EarlierTopicsDaemonTest {
                         "mqadmin updateTopic -t orders -r 8 -w 8 -p 6 -b " + MASTER);
     }
 
+    private void loseOrderTopic(TestBroker returned) throws Exception {
+        server.daemon.with("orderMessageEnable", true);
+        server.restart();
+        server.daemon.request(Request.putKey(KVConfigManager.NAMESPACE_ORDER_TOPIC_CONFIG, "orders", "b2:4;b1:8"));
+        server.register(store(400, List.of("orders")), broker(2, "orders"));
+        server.disconnect(master);
+        server.settle(returned, broker(2, "orders"));
+    }
+
+    @Test
+    void order_topic_whose_sends_fail_is_restored_in_one_step() throws Exception {
+        loseOrderTopic(store(1));
+
+        assertThat(commands()).isEqualTo(commandsFor(List.of("orders")));
+    }
+
+    @Test
+    void order_configuration_is_not_adapted_to_queues_that_were_lost() throws Exception {
+        loseOrderTopic(store(2, new Topic("orders").queues(4)));
+
+        assertThat(server.problems()).anyMatch(problem -> problem.contains("order_conf_broken"));
+        assertThat(server.commands("order_conf_broken")).isEmpty();
+        assertThat(commands()).isEqualTo(commandsFor(List.of("orders")));
+    }
+
+    @Test
+    void topic_of_a_master_that_is_only_late_is_spread_in_two_steps() throws Exception {
+        server.settle(store(400, List.of("orders")), broker(2));
+        server.register(broker(2));
+        server.advance(45_000);
+
+        assertThat(server.problems()).anyMatch(problem -> problem.contains("broker_late"));
+        assertThat(server.commands("topic_on_one_broker")).hasSize(3).contains("sleep 120");
+    }
+
     @Test
     void topic_is_spread_with_its_attributes() throws Exception {
         server.register(store(400, FIFO), broker(2));

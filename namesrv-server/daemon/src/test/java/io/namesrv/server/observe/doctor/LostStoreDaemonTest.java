@@ -195,9 +195,9 @@ class LostStoreDaemonTest {
         returnEmptyToSlave();
 
         assertThat(server.firstSteps("topic_unavailable"))
-                .containsExactly(
-                        EVIDENCE + " If its store is empty, stop this master now. Then stop its slave before it copies the empty tables,"
-                                + " and follow docs/operate.md#replace-the-store-of-a-master.");
+                .containsExactly(EVIDENCE
+                        + " If its store is empty, stop this master now. Then stop its slave before it copies the empty tables,"
+                        + " and follow docs/operate.md#replace-the-store-of-a-master.");
     }
 
     @ParameterizedTest

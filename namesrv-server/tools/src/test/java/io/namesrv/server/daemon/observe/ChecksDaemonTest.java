@@ -36,7 +36,7 @@ class ChecksDaemonTest extends ChecksFixture {
                   Effect: The topic fails with its broker. Automatically created topics often end up like this.
                   Action: Create the topic on more groups. More queues change the queue of a message key, so \
                 silence topics that need a strict order. \
-                Keep all consumers running during the sleep, and repeat all commands after an interruption. \
+                Keep all consumers running during the sleep. Interrupt it if a command has failed, and repeat all commands after an interruption. \
                 If sends already fail, there is no sleep. Consumers can skip the first messages of new queues in that case, \
                 so first read docs/operate.md#add-queues-to-a-topic.
                     mqadmin updateTopic -n 127.0.0.1:%1$d -t t2 -r 4 -w 0 -p 4 -b 10.1.0.3:10911

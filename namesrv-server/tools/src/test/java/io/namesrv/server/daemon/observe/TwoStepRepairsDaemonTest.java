@@ -122,7 +122,7 @@ class TwoStepRepairsDaemonTest extends ProblemsFixture {
         assertThat(problems())
                 .hasSize(4)
                 .startsWith(
-                        "topic_on_one_broker: orders is only on b1, although cluster c1 has more broker groups. Queues on b2 are not yet open for writing.");
+                        "topic_on_one_broker: orders is only on b1, although cluster c1 has more broker groups. Queues on b2 are not yet open for writing. If you are retiring them, skip the commands.");
         assertThat(script("topic_on_one_broker")).isEqualTo(adding(2, "orders"));
 
         daemon.register(with(2, ORDERS).counter(2));

@@ -97,7 +97,7 @@ public enum Advice implements Labeled {
 
     /** Ends each advice whose commands add queues in two steps while the sends of the topic work. */
     static final String TWO_STEPS =
-            " Keep all consumers running during the sleep, and repeat all commands after an interruption. If sends already fail, there is no sleep."
+            " Keep all consumers running during the sleep. Interrupt it if a command has failed, and repeat all commands after an interruption. If sends already fail, there is no sleep."
                     + " Consumers can skip the first messages of new queues in that case, so first read docs/operate.md#add-queues-to-a-topic.";
 
     static final String WITHOUT_DISMISSAL =

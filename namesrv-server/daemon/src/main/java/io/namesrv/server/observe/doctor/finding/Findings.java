@@ -205,7 +205,7 @@ public final class Findings {
         var counts = new CheckResult.Counts(ids.size(), bySeverity);
         Severity worst = counts.confirmed() > 0
                 ? description.severity()
-                : unconfirmed.keySet().stream().findFirst().orElse(description.severity());
+                : unconfirmed.keySet().stream().max(Severity.BY_WEIGHT).orElse(description.severity());
         return new CheckResult(
                 check.label(),
                 worst.label(),

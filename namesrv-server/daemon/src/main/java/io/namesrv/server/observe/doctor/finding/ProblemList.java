@@ -47,7 +47,9 @@ public record ProblemList(
 
     public static ProblemList of(CheckReport report) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        Stream.of(Severity.values()).forEach(severity -> counts.put(severity.label(), 0L));
+        Stream.of(Severity.values())
+                .sorted(Severity.BY_WEIGHT.reversed())
+                .forEach(severity -> counts.put(severity.label(), 0L));
         List<Problem> items = new ArrayList<>();
         Map<String, Long> omitted = new LinkedHashMap<>();
         Map<String, String> skipped = new LinkedHashMap<>();
