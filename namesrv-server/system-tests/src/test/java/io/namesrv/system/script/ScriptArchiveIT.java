@@ -177,7 +177,7 @@ final class ScriptArchiveIT {
     void class_path_of_the_commands_has_a_modification_time_in_whole_seconds() throws Exception {
         Path classes = useRestoredCopy().resolveSibling("namesrv.commands.zip");
 
-        assertThat(Files.getLastModifiedTime(classes).toInstant().getNano()).isZero();
+        assertThat(Files.getLastModifiedTime(classes).toMillis() % 1000).isZero();
     }
 
     @Test
