@@ -84,8 +84,9 @@ class LongListsDaemonTest extends ProblemsFixture {
         daemon.register(broker(1, names("t", 110)), broker(2, names("t", 110)), broker(3));
 
         assertThat(run("explain t209").out())
-                .contains("b3 lacks 110 of the topics of cluster c1.", " -t t209 ")
-                .containsOnlyOnce("mqadmin");
+                .contains("b3 lacks 110 of the topics of cluster c1.", " -t t209 -r 4 -w 0 ", " -t t209 -r 4 -w 4 ")
+                .containsOnlyOnce(" -w 0 ")
+                .containsOnlyOnce(" -w 4 ");
     }
 
     @Test
@@ -152,7 +153,7 @@ class LongListsDaemonTest extends ProblemsFixture {
                 .contains("    t199", "    and 10 more");
         assertThat(atTerminal("impact b1 --full")).contains("    t209");
         assertThat(atTerminal("doctor"))
-                .hasSizeLessThanOrEqualTo(30)
+                .hasSizeLessThanOrEqualTo(33)
                 .contains("  and 108 more findings (--full shows up to 100)")
                 .endsWith("111 risks");
         assertThat(atTerminal("doctor --full"))
