@@ -3,6 +3,7 @@
 
 # Sets archive, the class archive that the JVM should use, and archive_classes, a further entry of its class path. Each can be
 # empty. The commands that check the server's files need its classes, and the others have a class archive of their own.
+# $1 is the value of NAMESRV_WITHOUT_ARCHIVE.
 find_archive() {
     archive=$lib/namesrv.jsa
     archive_classes=
@@ -11,11 +12,11 @@ find_archive() {
         archive=$lib/namesrv.commands.jsa
         archive_classes=$lib/namesrv.commands.zip
     fi
-    if [ "${NAMESRV_WITHOUT_ARCHIVE-}" = training ]; then
+    if [ "$1" = training ]; then
         archive=
         return
     fi
-    if [ -n "${NAMESRV_WITHOUT_ARCHIVE-}" ]; then
+    if [ -n "$1" ]; then
         archive_problem="NAMESRV_WITHOUT_ARCHIVE is set"
     elif options_suit_archive "$user_options $heap"; then
         archive_problem=$(problem_of_files "$archive" ${archive_classes:+"$archive_classes"})

@@ -1,15 +1,15 @@
 # The part of runserver.sh that finds Java, and builds its class path.
 # shellcheck shell=sh disable=SC2034,SC2154 # runserver.sh and its other parts share the variables
 
-# Sets java, java_home and java_version. The runtime of the installation has priority, because JAVA_HOME often selects Java 8 for
-# a broker. It can be a symbolic link to a JDK.
+# Sets java, java_home and java_version. The runtime of the installation has priority over $1, the value of JAVA_HOME, which
+# often selects Java 8 for a broker. The runtime can be a symbolic link to a JDK.
 find_java() {
     runtime=${lib:+${lib%/lib}/runtime}
     java=${runtime:+$runtime/bin/java}
     [ -x "$java" ] || java=
-    if [ -z "$java" ] && [ -n "${JAVA_HOME-}" ]; then
-        java=$JAVA_HOME/bin/java
-        [ -x "$java" ] || { warn "JAVA_HOME is $JAVA_HOME, but there is no $java; using the java on the PATH" && java=; }
+    if [ -z "$java" ] && [ -n "$1" ]; then
+        java=$1/bin/java
+        [ -x "$java" ] || { warn "JAVA_HOME is $1, but there is no $java; using the java on the PATH" && java=; }
     fi
     [ -n "$java" ] || java=$(command -v java) || reject_java "none was found"
 

@@ -2,8 +2,11 @@
 # shellcheck shell=sh disable=SC2034,SC2154 # runserver.sh and its other parts share the variables
 
 # Sets NAMESRV_LOG_FORMAT, NAMESRV_LOG_DIR, logging (the name of Logback's file) and log_dir_writable. Only the server writes logs.
+# $1 is the requested format, and $2 the directory with the user's files for Logback.
 prepare_logs() {
-    case ${NAMESRV_LOG_FORMAT:=file} in
+    NAMESRV_LOG_FORMAT=$1
+    conf_dir=$2
+    case $NAMESRV_LOG_FORMAT in
         file | stdout | json) ;;
         *)
             warn "NAMESRV_LOG_FORMAT is $NAMESRV_LOG_FORMAT (expected: file, stdout or json); using file"
@@ -33,7 +36,7 @@ prepare_logs() {
 
 # Prints the path of a file in conf. The file can be missing, for example if a volume hides conf. The jar contains a copy.
 logback_file() {
-    for file in "$ROCKETMQ_HOME/conf/$1" "$install_dir/conf/$1"; do
+    for file in "$conf_dir/$1" "$install_dir/conf/$1"; do
         [ ! -f "$file" ] || { printf '%s' "$file" && return; }
     done
     printf '%s' "io/namesrv/server/logging/$1"

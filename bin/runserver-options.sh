@@ -1,12 +1,6 @@
 # The part of runserver.sh that checks and filters the user's JVM options.
 # shellcheck shell=sh disable=SC2034,SC2154 # runserver.sh and its other parts share the variables
 
-# Sets user_options, all JVM options of the environment. The JVM reads the last three variables itself, so this script cannot
-# drop their options.
-find_user_options() {
-    user_options="${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${_JAVA_OPTIONS-}"
-}
-
 # Exits if the options in the variable $1 contain a word that is not an option. The JVM would run it as the main class, and its
 # message would not name the variable. Typical causes are quotes and typographic hyphens.
 check_options() {
@@ -34,14 +28,6 @@ check_heap_size() {
         warn "JAVA_HEAP_SIZE is $JAVA_HEAP_SIZE (expected: a size such as 512m or 2g)"
         exit 1
     fi
-}
-
-# Images of RocketMQ read these variables. Their usual values were chosen for a demonstration, and too small a heap would
-# limit the routes.
-warn_of_other_heap_variables() {
-    for variable in ${MAX_POSSIBLE_HEAP:+MAX_POSSIBLE_HEAP} ${MAX_HEAP_SIZE:+MAX_HEAP_SIZE}; do
-        [ "${NAMESRV_ONE_SHOT-}" = yes ] || warn "$variable has no effect: set JAVA_HEAP_SIZE, for example to 512m"
-    done
 }
 
 # Removes the options that only one process can use from the environment of a command, which often runs with the variables of

@@ -34,6 +34,12 @@ fi
 # shellcheck source=runserver-logs.sh
 . "$bin/runserver-logs.sh"
 
+# Sets user_options, all JVM options of the environment. The JVM reads the last three variables itself, so this script cannot
+# drop their options.
+find_user_options() {
+    user_options="${JAVA_OPT-} ${HEAP_OPTS-} ${JAVA_OPT_EXT-} ${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-} ${_JAVA_OPTIONS-}"
+}
+
 # Prints the heap options, or nothing if the environment contains JVM options for the heap. A mixture could make the initial
 # heap larger than the maximum, and then the JVM does not start. JAVA_OPT often has the heap size of a server, so commands
 # ignore it.
@@ -59,9 +65,17 @@ heap_options() {
     fi
 }
 
+# Images of RocketMQ read these variables. Their usual values were chosen for a demonstration, and too small a heap would
+# limit the routes.
+warn_of_other_heap_variables() {
+    for variable in ${MAX_POSSIBLE_HEAP:+MAX_POSSIBLE_HEAP} ${MAX_HEAP_SIZE:+MAX_HEAP_SIZE}; do
+        [ "${NAMESRV_ONE_SHOT-}" = yes ] || warn "$variable has no effect: set JAVA_HEAP_SIZE, for example to 512m"
+    done
+}
+
 if [ -z "$lib" ]; then
     # mqnamesrv checks Java before the first build, because Maven would fail with an unclear message.
-    [ "${1-}" != --check-java ] || { find_java && exit 0; }
+    [ "${1-}" != --check-java ] || { find_java "${JAVA_HOME-}" && exit 0; }
     warn "no namesrv-server jar in $install_dir/lib; run mqnamesrv, or mvn package in a checkout"
     exit 1
 fi
@@ -81,15 +95,15 @@ check_options JAVA_OPT_EXT "${JAVA_OPT_EXT-}"
 find_user_options
 server_options=$user_options
 [ -z "${NAMESRV_ONE_SHOT-}" ] || { omit_server_options; find_user_options; }
-find_java
+find_java "${JAVA_HOME-}"
 find_user_home
 find_collector
 check_heap_size
 heap=$(heap_options)
-find_archive
+find_archive "${NAMESRV_WITHOUT_ARCHIVE-}"
 [ "${NAMESRV_ONE_SHOT-}" != server-heap ] || export_archive_problem "$server_options"
 warn_of_other_heap_variables
-prepare_logs
+prepare_logs "${NAMESRV_LOG_FORMAT:-file}" "$ROCKETMQ_HOME/conf"
 
 # The rest of this file builds the command line. Of two options that contradict each other, the later one wins. The variable
 # options is split into words, so options with a path are not part of it.
