@@ -91,9 +91,9 @@ for /f "skip=10 delims=" %%f in ('dir /b /a-d /o-d "%gc_dir%\gc-*.log*" 2^>nul ^
  -XX:Tier3InvocationThreshold=600 -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=1000000 ^
  -Xlog:disable -Xlog:all=warning:stderr:uptime,level,tags ^
  -Xlog:cds*=off,aot*=off:stderr -Xlog:async ^
- -Xlog:gc*:file="%gc_dir%\gc-%%p.log":time,tags:filecount=5,filesize=10M ^
  -Dfile.encoding=UTF-8 -Dfastjson2.parser.safeMode=true ^
  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow ^
+ -Xlog:gc*:file="%gc_dir%\gc-%%p.log":time,tags:filecount=5,filesize=10M ^
  -Dlogback.configurationFile="%install_dir%\conf\%logging%" -Dio.namesrv.installation="%install_dir%" ^
  %JAVA_OPT_EXT% ^
  -cp "%class_path%" ^
