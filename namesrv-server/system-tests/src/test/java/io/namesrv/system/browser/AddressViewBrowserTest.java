@@ -39,7 +39,8 @@ class AddressViewBrowserTest {
         browser.expectError("400");
         browser.click("input[name=client]");
         browser.press("192.0.2", Keys.ENTER);
-        browser.awaitHeading("client: expected an IP address");
+        browser.awaitHeading("Request rejected");
+        browser.awaitText("client: expected an IP address");
         browser.press(".7", Keys.ENTER);
         browser.awaitText("becomes far:1");
 
