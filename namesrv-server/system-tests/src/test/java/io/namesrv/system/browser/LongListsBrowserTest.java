@@ -141,6 +141,8 @@ class LongListsBrowserTest {
                 .as(address)
                 .isNotEmpty());
         browser.script("document.querySelector(arguments[0]).closest('details')?.setAttribute('open', '')", pager);
+        // The previous page can have an equal pager, which shows its last items.
+        Browser.eventually(() -> assertThat(browser.text(pager)).as(address).containsPattern("(?m)^1 to "));
 
         browser.click(pager + " button:last-child");
 
