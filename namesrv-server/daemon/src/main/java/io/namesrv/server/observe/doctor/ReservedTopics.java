@@ -66,6 +66,11 @@ final class ReservedTopics {
             return failure(Phrase.of(
                     "{} does not exist, so the traces of clients with accessChannel=CLOUD are lost. No broker creates this topic. Set accessChannel=LOCAL in these clients, and traceTopicEnable=true in a broker.",
                     topic));
+        } else if (topic.equals(TopicKinds.PROXY_TOPIC)
+                && states.groups().keySet().stream().anyMatch(states::isOnlyRestored)) {
+            return harmless(Phrase.of(
+                    "{} gets a route when a master registers it, because a start of this name server does not restore it.",
+                    topic));
         } else if (topic.equals(TopicKinds.PROXY_TOPIC)) {
             return failure(Phrase.of(
                     "{} does not exist. Proxies need it to share their consumers. A proxy creates it only at its start, and only if the brokers accept its credentials. If you run proxies, create it with mqadmin updateTopic.",

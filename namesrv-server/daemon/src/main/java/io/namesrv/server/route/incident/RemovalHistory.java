@@ -164,6 +164,9 @@ public final class RemovalHistory implements RouteChangePublisher.Listener {
 
     /** Returns the queues that a topic had on the {@linkplain LostBrokers#groups lost groups}. */
     public List<RemovedQueues> lostQueues(String topic) {
+        if (topic.equals(TopicKinds.PROXY_TOPIC) && isProxyTopicUnknown()) {
+            return List.of();
+        }
         return rememberedOf(brokers.groups()).stream()
                 .flatMap(group -> group.topics().find(topic).map(group::describe).stream())
                 .toList();
@@ -176,13 +179,22 @@ public final class RemovalHistory implements RouteChangePublisher.Listener {
                 all,
                 (group, row) ->
                         Optional.of(row).filter(_ -> row.status().isExpected()).map(group::describe));
-        for (RememberedGroup group : all) {
+        for (RememberedGroup group : isProxyTopicUnknown() ? List.<RememberedGroup>of() : all) {
             group.topics()
                     .find(TopicKinds.PROXY_TOPIC)
                     .ifPresent(row -> needed.computeIfAbsent(TopicKinds.PROXY_TOPIC, _ -> new ArrayList<>())
                             .add(group.describe(row)));
         }
         return needed;
+    }
+
+    /** A start does not restore the topic of the proxies, so each master that has not registered since can have it. */
+    private boolean isProxyTopicUnknown() {
+        return routes.topic(TopicKinds.PROXY_TOPIC).isEmpty()
+                && routes.brokers().stream()
+                        .anyMatch(live -> live.broker().isMaster()
+                                && !live.hasRegisteredHere()
+                                && !live.lease().isBorrowed());
     }
 
     /** Returns the lost groups of which a limit or a missing file has hidden topics. */

@@ -572,6 +572,8 @@ export const CHINESE_DIAGNOSES = {
   'This name server does not know the attributes of some topics, such as their message type. Add them to the commands with -a.':
     '本节点不知道某些主题的属性（例如消息类型），请用 -a 把它们加到命令中。',
   'This name server waits for {} to register earlier topics again.': '本节点正在等待 {0} 重新注册原有的主题。',
+  '{} gets a route when a master registers it, because a start of this name server does not restore it.':
+    '{0} 会在 Master 注册它之后获得路由，因为本节点启动时不会恢复它。',
   'earlier topics forgotten: {}': '不再记住原有的主题：{0}',
   'topics removed from the routes, because the master lacks them: {}': '因 Master 缺少而从路由中移除的主题：{0}',
   '{}; removed from their routes: {}': '{0}；已从它们的路由中移除：{1}',

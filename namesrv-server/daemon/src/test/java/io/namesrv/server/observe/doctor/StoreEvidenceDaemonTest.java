@@ -198,6 +198,22 @@ class StoreEvidenceDaemonTest {
         assertThat(server.explain("orders-10").toString()).contains("deleted it");
     }
 
+    @ParameterizedTest(name = "the other master has it: {0}")
+    @ValueSource(booleans = {false, true})
+    void topic_of_the_proxies_is_lost_only_when_the_restored_masters_have_registered_without_it(boolean hasIt)
+            throws Exception {
+        TestBroker other = hasIt ? broker(2, TopicKinds.PROXY_TOPIC) : neighbour;
+        server.register(store(400, List.of("orders", TopicKinds.PROXY_TOPIC)), other);
+        server.disconnect(master);
+
+        server.restart();
+
+        assertThat(server.report()).containsEntry("unavailableTopics", 1);
+        assertThat(server.explain(TopicKinds.PROXY_TOPIC).getFirst()).contains("gets a route when a master registers");
+        server.settle(other);
+        assertThat(server.report()).containsEntry("unavailableTopics", hasIt ? 1 : 2);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"snapshot", "peer"})
     void start_does_not_restore_the_topic_of_the_proxies(String source) throws Exception {
