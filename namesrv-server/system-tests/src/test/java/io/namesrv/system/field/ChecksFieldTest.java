@@ -204,7 +204,7 @@ final class ChecksFieldTest {
         fix(peers, List.of(command));
         Map<String, String> options = queueOptions(command);
         String row = "field-b +%s +%s +%s\\s"
-                .formatted(options.get("-r"), options.get("-w"), PERMISSION_NAMES.get(options.get("-p")));
+                .formatted(options.get("-w"), options.get("-r"), PERMISSION_NAMES.get(options.get("-p")));
         CliInvocation cli = new CliInvocation(directory).with("adminPort", adminPort);
         await().atMost(LIMIT)
                 .untilAsserted(

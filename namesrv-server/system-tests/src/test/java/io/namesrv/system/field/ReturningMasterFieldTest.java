@@ -145,17 +145,18 @@ final class ReturningMasterFieldTest {
         assertThat(explanation).contains("permission 4, not confirmed by the master");
         List<String> commands = explanation
                 .lines()
-                .filter(line -> line.strip().startsWith("mqadmin "))
+                .map(String::strip)
+                .filter(line -> line.startsWith("mqadmin ") || line.startsWith("sleep "))
                 .toList();
-        assertThat(commands).hasSize(1);
+        assertThat(commands).hasSize(3);
 
         Path installation = directory.resolve("rocketmq");
         ApacheScripts.write(installation, peers, "operator");
         Map<String, String> environment = Map.of("PATH", System.getenv("PATH"), "NAMESRV_ADDR", namesrv.address());
-        String script = "mqadmin() { sh bin/mqadmin \"$@\"; }\n" + commands.get(0);
+        String script = "mqadmin() { sh bin/mqadmin \"$@\"; }\n" + String.join("\n", commands);
         try (ChildProcess shell =
                 ChildProcess.start("repair", installation, environment, List.of("sh", "-c", script))) {
-            assertThat(shell.awaitExit(Clusters.REGISTRATION_LIMIT)).isZero();
+            assertThat(shell.awaitExit(Clusters.REGISTRATION_LIMIT.plusMinutes(2))).isZero();
             assertThat(shell.output()).contains("success");
         }
     }
