@@ -156,7 +156,8 @@ final class ReturningMasterFieldTest {
         String script = "mqadmin() { sh bin/mqadmin \"$@\"; }\n" + String.join("\n", commands);
         try (ChildProcess shell =
                 ChildProcess.start("repair", installation, environment, List.of("sh", "-c", script))) {
-            assertThat(shell.awaitExit(Clusters.REGISTRATION_LIMIT.plusMinutes(2))).isZero();
+            assertThat(shell.awaitExit(Clusters.REGISTRATION_LIMIT.plusMinutes(2)))
+                    .isZero();
             assertThat(shell.output()).contains("success");
         }
     }
