@@ -3,6 +3,7 @@ package io.namesrv.server.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -153,6 +154,22 @@ public final class DaemonProcess implements AutoCloseable {
     /** Returns the CPU time that the process has used so far. */
     public Duration cpuTime() {
         return process.info().totalCpuDuration().orElseThrow();
+    }
+
+    public long liveHeapBytes() throws IOException {
+        return liveHeapBytes(pid());
+    }
+
+    /** Returns the bytes in the heap of a JVM after a full garbage collection. */
+    public static long liveHeapBytes(long pid) throws IOException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Process process = new ProcessBuilder(jcmd, Long.toString(pid), "GC.class_histogram")
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader output = process.inputReader()) {
+            String total = output.readAllLines().getLast();
+            return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
+        }
     }
 
     /** Returns the current resident memory in bytes. Works on Linux only. */

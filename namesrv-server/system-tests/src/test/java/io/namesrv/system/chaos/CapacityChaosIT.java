@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
+import io.namesrv.remoting.netty.ConnectionPolicy;
+import io.namesrv.remoting.netty.TlsCost;
 import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.observe.metrics.MetricsPage;
 import io.namesrv.server.support.Http;
@@ -22,6 +24,8 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -169,6 +173,51 @@ final class CapacityChaosIT {
                     .as(restarted.output())
                     .isZero();
         }
+    }
+
+    /** The sizing table of install.md is calculated from the reserved bytes. */
+    @ParameterizedTest
+    @CsvSource({
+        "PLAIN, rsa2048",
+        "BORINGSSL, rsa2048",
+        "BORINGSSL_CERTIFICATES, rsa4096",
+        "JDK, rsa2048",
+        "JDK_CERTIFICATES, rsa4096"
+    })
+    void client_needs_no_more_heap_than_the_server_reserves(Setup setup, Algorithm authorityKeys) throws Exception {
+        prepareClients(setup, authorityKeys);
+        try (NamesrvProcess namesrv = start(256);
+                ClientCrowd crowd = newCrowd(namesrv)) {
+            assertThat(addGroup()).isTrue();
+            connectBatches(crowd, 3); // the first clients also load classes and fill caches
+            long before = namesrv.liveHeapBytes();
+
+            int clients = connectBatches(crowd, 10);
+
+            long each = (namesrv.liveHeapBytes() - before) / clients;
+            System.out.printf("%s: %d bytes of heap for each client, %d reserved%n", setup, each, reservedBytes());
+            assertThat(each).isBetween(1L, (long) reservedBytes());
+        }
+    }
+
+    private int connectBatches(ClientCrowd crowd, int batches) throws Exception {
+        for (int batch = 0; batch < batches; batch++) {
+            assertThat(connect(crowd, BATCH)).isEqualTo(BATCH);
+        }
+        return batches * BATCH;
+    }
+
+    private int reservedBytes() throws CertificateEncodingException {
+        if (setup == Setup.PLAIN) {
+            return ConnectionPolicy.PLAIN_BYTES;
+        }
+        List<Integer> chain = new ArrayList<>();
+        if (!setup.clientAuth.equals("none")) {
+            for (X509Certificate certificate : certificates.getCertificateChain("0")) {
+                chain.add(certificate.getEncoded().length);
+            }
+        }
+        return (setup.jdk ? TlsCost.JDK : TlsCost.BORINGSSL).bytes(chain);
     }
 
     private void prepareClients(Setup setup, Algorithm authorityKeys) throws Exception {

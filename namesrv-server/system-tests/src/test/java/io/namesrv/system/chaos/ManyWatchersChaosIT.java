@@ -6,8 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.namesrv.core.testing.FreePorts;
-import io.namesrv.system.peers.BuildPaths;
-import io.namesrv.system.peers.ChildProcess;
 import io.namesrv.system.peers.FakeBroker;
 import io.namesrv.system.peers.NamesrvProcess;
 import io.namesrv.system.peers.RawQuery;
@@ -17,7 +15,6 @@ import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,12 +69,12 @@ final class ManyWatchersChaosIT {
         try (NamesrvProcess namesrv = NamesrvProcess.start(directory, 0, settings, "-Xms256m -Xmx1g", false);
                 Socket broker = FakeBroker.withTopics("many", TOPICS).register(namesrv.endpoint(), 1)) {
             changeCommonTopic(broker, 1);
-            long idleHeap = liveHeap();
+            long idleHeap = namesrv.liveHeapBytes();
             connect(namesrv);
-            long connectedHeap = liveHeap();
+            long connectedHeap = namesrv.liveHeapBytes();
             for (int queues = 2; queues <= 4; queues++) {
                 watchAll(broker);
-                long watchHeap = liveHeap() - connectedHeap;
+                long watchHeap = namesrv.liveHeapBytes() - connectedHeap;
                 System.out.printf(
                         "%d connections: %d bytes each; %d watches: %d bytes each%n",
                         sockets.size(), (connectedHeap - idleHeap) / sockets.size(), CLIENTS, watchHeap / CLIENTS);
@@ -212,15 +208,5 @@ final class ManyWatchersChaosIT {
         }
         Collections.sort(latencies);
         return latencies;
-    }
-
-    private long liveHeap() throws IOException, InterruptedException {
-        String pid = Files.readString(directory.resolve("namesrv/namesrv/namesrv.pid"))
-                .strip();
-        List<String> command = List.of(BuildPaths.jdk().resolve("bin/jcmd").toString(), pid, "GC.class_histogram");
-        try (ChildProcess jcmd = ChildProcess.start("jcmd", directory, Map.of(), command)) {
-            return Long.parseLong(jcmd.awaitOutput(Pattern.compile("Total +\\d+ +(\\d+)\n"), Duration.ofSeconds(30))
-                    .group(1));
-        }
     }
 }

@@ -86,11 +86,7 @@ final class MeasuredServer implements AutoCloseable {
     }
 
     double liveHeapMiB() throws Exception {
-        String jcmd = Scripts.jdk().resolve("bin/jcmd").toString();
-        String histogram = scripts.run(jcmd, Long.toString(daemon.pid()), "GC.class_histogram")
-                .out()
-                .strip();
-        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / 1048576.0;
+        return daemon.liveHeapBytes() / 1048576.0;
     }
 
     @Override

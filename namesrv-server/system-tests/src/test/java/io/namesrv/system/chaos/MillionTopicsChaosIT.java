@@ -147,11 +147,7 @@ final class MillionTopicsChaosIT {
                 .containsEntry("brokers", BROKERS)
                 .containsEntry("topics", TOPICS);
         long resident = daemon.residentBytes();
-        String jcmd = Scripts.jdk().resolve("bin/jcmd").toString();
-        String histogram = scripts.run(jcmd, Long.toString(daemon.pid()), "GC.class_histogram")
-                .out()
-                .strip();
-        long heap = Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+        long heap = daemon.liveHeapBytes();
         System.out.printf("live heap: %d MiB, resident: %d MiB%n", heap >> 20, resident >> 20);
         assertThat(heap).isLessThan(400L << 20);
     }

@@ -88,14 +88,6 @@ final class ReturningMastersChaosIT {
             register(master(group).id(1).addr("10.2.0." + (1 + group) + ":10911"), topics);
         }
 
-        long liveHeap() throws Exception {
-            String jcmd = Scripts.jdk().resolve("bin/jcmd").toString();
-            String histogram = scripts.run(jcmd, Long.toString(daemon.pid()), "GC.class_histogram")
-                    .out()
-                    .strip();
-            return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
-        }
-
         @Override
         public void close() throws IOException {
             connection.close();
@@ -136,11 +128,11 @@ final class ReturningMastersChaosIT {
             for (int group = 0; group < 150; group++) {
                 cluster.addSlave(group, table(group, 10_000));
             }
-            long before = cluster.liveHeap();
+            long before = cluster.daemon.liveHeapBytes();
             for (int group = 0; group < 150; group++) {
                 cluster.register(cluster.master(group), table(group, 10_000).subList(0, PART_SIZE));
             }
-            printHeap("parts", before, cluster.liveHeap());
+            printHeap("parts", before, cluster.daemon.liveHeapBytes());
             for (int group = 0; group < 150; group++) {
                 List<String> table = table(group, 10_000);
                 cluster.registerInParts(group, table.subList(PART_SIZE, table.size()), PART_SIZE);
@@ -158,7 +150,7 @@ final class ReturningMastersChaosIT {
             for (int group = 0; group < 100; group++) {
                 cluster.addSlave(group, table(group, 10_000));
             }
-            long before = cluster.liveHeap();
+            long before = cluster.daemon.liveHeapBytes();
             for (int group = 0; group < 100; group++) {
                 cluster.register(cluster.master(group), table(group, 0));
                 if (group % 20 == 19) {
@@ -170,7 +162,7 @@ final class ReturningMastersChaosIT {
             }
 
             awaitUnavailableTopics(10_000);
-            long after = cluster.liveHeap();
+            long after = cluster.daemon.liveHeapBytes();
             printHeap("empty", before, after);
             assertThat(after - before).isLessThan(5L << 20);
         }
@@ -182,7 +174,7 @@ final class ReturningMastersChaosIT {
             long before = 0;
             // The history of removed topics is full after the first half of the groups.
             for (int group = 0; group < 40; group++) {
-                before = group == 20 ? cluster.liveHeap() : before;
+                before = group == 20 ? cluster.daemon.liveHeapBytes() : before;
                 List<String> table = table(group, 1000, group + "x".repeat(990));
                 cluster.addSlave(group, table);
                 cluster.register(cluster.master(group), table(group, 0));
@@ -193,7 +185,7 @@ final class ReturningMastersChaosIT {
                 }
             }
 
-            long after = cluster.liveHeap();
+            long after = cluster.daemon.liveHeapBytes();
             printHeap("deleted", before, after);
             assertThat(after - before).isLessThan(5L << 20);
         }

@@ -151,6 +151,10 @@ public final class ChildProcess implements AutoCloseable {
         return DaemonProcess.residentBytes(process.pid());
     }
 
+    public long liveHeapBytes() throws IOException {
+        return DaemonProcess.liveHeapBytes(process.pid());
+    }
+
     /** Returns everything that the process has printed so far. */
     public String output() {
         try {

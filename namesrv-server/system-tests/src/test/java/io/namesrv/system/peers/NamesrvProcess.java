@@ -216,6 +216,10 @@ public final class NamesrvProcess implements AutoCloseable {
         return process.residentBytes();
     }
 
+    public long liveHeapBytes() throws IOException {
+        return process.liveHeapBytes();
+    }
+
     public Duration cpuTime() {
         return process.cpuTime();
     }
