@@ -22,7 +22,7 @@ public record ConnectionPolicy(
         int perAddressGuaranteed,
         CidrSet operators) {
 
-    /** The cost of a connection without TLS. With the usage records of 20 topics, it uses 3.2 KiB of heap. */
+    /** The cost of a connection without TLS. With the usage records of 20 topics, it uses 3.4 KiB of heap. */
     public static final int PLAIN_BYTES = 3584;
 
     /** The fraction by which brokers, peers and operators can exceed a limit. */

@@ -5,12 +5,12 @@ import java.util.List;
 /** Estimates the memory of a TLS connection. Both providers keep the client's certificates until it disconnects. */
 public enum TlsCost {
     /**
-     * Uses about 5.5 KiB of heap plus the encoded chain and its names, and 7 KiB of native memory. The cost covers the
+     * Uses about 5 KiB of heap plus the encoded chain and its names, and 7 KiB of native memory. The cost covers the
      * larger part, so each of them stays within the budget.
      */
     BORINGSSL(8 << 10, 0, 1),
 
-    /** Uses 10 KiB of heap, and 22 KiB with a parsed certificate of 1 KiB. Connections share the parsed authorities. */
+    /** Uses 8 KiB of heap, and 20 KiB with a parsed certificate of 1 KiB. Connections share the parsed authorities. */
     JDK(12 << 10, 4 << 10, 6);
 
     private final int baseBytes;
