@@ -133,7 +133,8 @@ final class PlannedWorkFieldTest {
         startTraffic("-b 10.2.0.11:10921");
         List<String> steps = List.copyOf(servers.blocksOf("operate.md", "Retire a broker"));
 
-        assertThat(run("set +e\n" + steps.get(0) + "true")).containsPattern("(?m)^" + Clusters.TOPIC + " .* 1$");
+        assertThat(run("set +e\n" + steps.get(0) + "true"))
+                .containsPattern("(?m)^" + Clusters.TOPIC + " .* 1 +writable$");
         addReadOnlyQueues();
         run(steps.get(1) + "true");
         assertThat(servers.items("events?kind=perm_wiped"))
