@@ -51,6 +51,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Gives the tests of other packages access to the components of a running server. */
 public record ServerInternals(NamesrvController controller) {
@@ -150,18 +151,16 @@ public record ServerInternals(NamesrvController controller) {
                         .map(broker -> new LinkState(source, isCut.test(broker.brokerAddr()))));
     }
 
-    /** Replaces each listener of the connections. Must be called before the server starts. */
-    public void wrapConnectionListeners(UnaryOperator<ConnectionListener> wrapper) throws ReflectiveOperationException {
+    /** Wraps each listener of the connections, and adds one after them. Must be called before the server starts. */
+    public void wrapConnectionListeners(UnaryOperator<ConnectionListener> wrapper, ConnectionListener last)
+            throws ReflectiveOperationException {
         Object connections = field(controller.remoting.server(), "openConnections", Object.class);
         Field listeners = connections.getClass().getDeclaredField("listeners");
         listeners.setAccessible(true);
         List<?> previous = (List<?>) listeners.get(connections);
-        listeners.set(
-                connections,
-                previous.stream()
-                        .map(ConnectionListener.class::cast)
-                        .map(wrapper)
-                        .toList());
+        Stream<ConnectionListener> wrapped =
+                previous.stream().map(ConnectionListener.class::cast).map(wrapper);
+        listeners.set(connections, Stream.concat(wrapped, Stream.of(last)).toList());
     }
 
     /** Occupies all I/O threads for this time, and returns when they run again. */
@@ -205,10 +204,6 @@ public record ServerInternals(NamesrvController controller) {
 
     public LostBrokers lostBrokers() {
         return controller.routeModule.removals().brokers();
-    }
-
-    public long lastEvent() {
-        return controller.context.eventLog().last();
     }
 
     public RemovalHistory removals() {

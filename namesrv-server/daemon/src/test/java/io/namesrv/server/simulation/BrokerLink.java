@@ -4,8 +4,6 @@ import io.namesrv.core.MonotonicClock;
 import io.namesrv.server.support.DaemonConnection;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,16 +24,14 @@ final class BrokerLink {
         void deliver() throws IOException;
     }
 
-    private record Connection(Socket socket, DaemonConnection frames) {}
-
     private final SimulatedServer server;
     private final MonotonicClock time;
     private final Deque<Packet> inTransit = new ArrayDeque<>();
 
     /** The connections whose end the server has not seen. */
-    private final List<Connection> halfOpen = new ArrayList<>();
+    private final List<DaemonConnection> halfOpen = new ArrayList<>();
 
-    private Optional<Connection> connection = Optional.empty();
+    private Optional<DaemonConnection> connection = Optional.empty();
     private long connectionNumber = CONNECTIONS.incrementAndGet();
 
     /** The time of the first request on this connection that a suspended server has not read. */
@@ -102,22 +98,20 @@ final class BrokerLink {
         server.received(message, connectionNumber);
         if (!server.isApache()) {
             try {
-                connect().frames().requestCode(message.request());
+                connect().requestCode(message.request());
             } catch (EOFException | SocketException e) {
                 // The server has closed the connection after an eviction. A real broker notices this before it sends.
-                connection.orElseThrow().socket().close();
+                connection.orElseThrow().close();
                 connection = Optional.empty();
-                connect().frames().requestCode(message.request());
+                connect().requestCode(message.request());
             }
         }
     }
 
-    private Connection connect() throws IOException {
+    private DaemonConnection connect() throws IOException {
         if (connection.isEmpty()) {
-            Socket socket = new Socket(
-                    InetAddress.getLoopbackAddress(),
-                    server.daemon().orElseThrow().port());
-            connection = Optional.of(new Connection(socket, new DaemonConnection(socket)));
+            connection = Optional.of(
+                    new DaemonConnection(server.daemon().orElseThrow().port()));
         }
         return connection.get();
     }
@@ -125,10 +119,7 @@ final class BrokerLink {
     private void close(boolean hasWaited) throws IOException {
         server.connectionClosed(connectionNumber, hasWaited);
         if (connection.isPresent()) {
-            try (Socket socket = connection.get().socket()) {
-                socket.shutdownOutput();
-                connection.get().frames().remainingReplies();
-            }
+            connection.get().closeAndAwaitServer();
             server.daemon().orElseThrow().awaitClosed();
         }
     }
@@ -157,8 +148,8 @@ final class BrokerLink {
     /** Discards all packets and connections after the server has stopped. */
     void reset() throws IOException {
         connection.ifPresent(halfOpen::add);
-        for (Connection abandoned : halfOpen) {
-            abandoned.socket().close();
+        for (DaemonConnection abandoned : halfOpen) {
+            abandoned.close();
         }
         halfOpen.clear();
         inTransit.clear();

@@ -180,6 +180,14 @@ public final class DaemonConnection implements AutoCloseable {
         }
     }
 
+    /** Closes the connection, and waits until the server has closed its end too. */
+    public void closeAndAwaitServer() throws IOException {
+        try (socket) {
+            socket.shutdownOutput();
+            remainingReplies();
+        }
+    }
+
     /** Closes the connection with a TCP reset, like a process that is killed while data is in transit. */
     public void reset() throws IOException {
         socket.setSoLinger(true, 0);

@@ -8,6 +8,8 @@ import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
 import io.namesrv.core.testing.FakeMonotonicClock;
+import io.namesrv.remoting.Connection;
+import io.namesrv.remoting.ConnectionListener;
 import io.namesrv.remoting.protocol.RemotingCommand;
 import io.namesrv.remoting.tls.ReloadingSslContexts;
 import io.namesrv.remoting.tls.TlsOptions;
@@ -39,6 +41,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -158,12 +162,25 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     private void start(NamesrvController created) throws Exception {
         controller = created;
-        internals().wrapConnectionListeners(listener -> new SlowResponseFilter(listener, () -> hidesSlowResponses));
+        CountDownLatch opened = new CountDownLatch(1);
+        internals()
+                .wrapConnectionListeners(
+                        listener -> new SlowResponseFilter(listener, () -> hidesSlowResponses),
+                        new ConnectionListener() {
+                            @Override
+                            public void opened(Connection first) {
+                                opened.countDown();
+                            }
+                        });
         if (monotonicClock instanceof FakeMonotonicClock fake) {
             fake.setTickTask(() -> internals().tick());
         }
         controller.start();
         connection = connect();
+        // Without this wait, the server could count the connection at any later step of the test.
+        assertThat(opened.await(20, TimeUnit.SECONDS))
+                .as("server has opened a connection")
+                .isTrue();
     }
 
     /** Creates another server with the same home directory and the current settings, and does not start it. */

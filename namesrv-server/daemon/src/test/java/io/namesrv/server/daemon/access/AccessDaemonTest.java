@@ -15,7 +15,6 @@ import static io.namesrv.remoting.protocol.RequestCode.PUT_KV_CONFIG;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Reply;
@@ -186,7 +185,6 @@ class AccessDaemonTest {
     @Test
     void operator_from_a_listed_address_can_exceed_the_connection_limit() throws Exception {
         daemon.with("connectionsMax", 1).restart();
-        await().until(() -> daemon.internals().connections() == 1);
 
         assertThat(responseCode(OPERATOR, PUT)).isZero();
         assertThatThrownBy(() -> responseCode(CLIENT, PUT)).isInstanceOf(IOException.class);

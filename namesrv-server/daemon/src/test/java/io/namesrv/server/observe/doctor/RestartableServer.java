@@ -1,7 +1,5 @@
 package io.namesrv.server.observe.doctor;
 
-import static org.awaitility.Awaitility.await;
-
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.core.testing.FakeMonotonicClock;
@@ -40,6 +38,7 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
             .with("listenPort", FreePorts.forServer())
             .with("adminPort", adminPort)
             .with("routeSnapshotEnable", true)
+            .with("defaultThreadPoolNums", 3) // one thread for closed connections, as awaitClosedConnections requires
             .with("checksSilenced", "broker_address_unusable,master_crashing,server_degraded:scanner")
             .with(clock)
             .with(wallClock.withZone(ZoneOffset.UTC));
@@ -127,15 +126,11 @@ final class RestartableServer implements BeforeEachCallback, AfterEachCallback {
         return connections.containsKey(keyOf(broker));
     }
 
-    /** Closes the connection of a broker, if it has one. */
+    /** Closes the connection of a broker, if it has one, and waits until the server has processed this. */
     void disconnect(TestBroker broker) throws IOException {
         DaemonConnection connection = connections.remove(keyOf(broker));
         if (connection != null) {
-            long lastEvent = daemon.internals().lastEvent();
-            int open = daemon.internals().connections();
-            connection.close();
-            await().until(() -> daemon.internals().connections() < open
-                    && daemon.internals().lastEvent() > lastEvent);
+            connection.closeAndAwaitServer();
             daemon.internals().awaitClosedConnections();
         }
     }
