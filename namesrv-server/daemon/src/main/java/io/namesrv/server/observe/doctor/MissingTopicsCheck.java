@@ -49,7 +49,8 @@ final class MissingTopicsCheck {
             searchedAt = inspection.now();
         }
         if (!missing.isEmpty()) {
-            Run run = new Run(inspection, missing, findings.isComplete() ? new HashMap<>() : recentSearches);
+            Run run = new Run(
+                    inspection, missing, findings.isComplete() ? new HashMap<>() : recentSearches, findings.limit());
             findings.addAll(List.copyOf(missing.keySet()), run::doubtAbout, run::describe);
         }
     }
@@ -63,12 +64,12 @@ final class MissingTopicsCheck {
         private final Repair unrecorded;
         private @Nullable TopicNameIndex index;
 
-        Run(Inspection inspection, Map<String, MissingTopic> missing, Map<String, List<String>> similar) {
+        Run(Inspection inspection, Map<String, MissingTopic> missing, Map<String, List<String>> similar, int limit) {
             this.inspection = inspection;
             this.missing = missing;
             this.similar = similar;
             this.diagnosis = new TopicDiagnosis(inspection, false);
-            this.unknown = new UnknownTopics(inspection, diagnosis);
+            this.unknown = new UnknownTopics(inspection, diagnosis, limit);
             this.unrecorded = inspection.sources().usage().hasDroppedMisses()
                     ? Repair.omitting(
                             Phrase.of(

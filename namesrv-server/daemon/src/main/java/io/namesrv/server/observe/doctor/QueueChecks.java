@@ -32,7 +32,7 @@ final class QueueChecks {
                             withoutReduced(share, inspection).stream()
                                     .filter(topic -> !inspection.lostQueues().containsKey(topic))
                                     .toList(),
-                            topic -> describeSingle(topic, share, cluster, commands));
+                            topic -> describeSingle(topic, share, cluster, commands, findings.limit()));
                 }
             });
         }
@@ -50,11 +50,12 @@ final class QueueChecks {
     }
 
     private static Finding describeSingle(
-            String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands commands) {
+            String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands commands, int limit) {
         String only = share.model().brokerName();
-        Repair repair = Repair.all(cluster.groups().keySet().stream()
+        List<String> others = cluster.groups().keySet().stream()
                 .filter(group -> !group.equals(only))
-                .map(group -> share.copyTo(group, topic, commands)));
+                .toList();
+        Repair repair = Repair.ofFirst(limit, others, group -> share.copyTo(group, topic, commands));
         Phrase cause =
                 Phrase.of("{} is only on {}, although cluster {} has more broker groups.", topic, only, cluster.name());
         return Finding.ofTopic(topic, withHalfAdded(cause, halfAdded(cluster, share)))
@@ -94,7 +95,7 @@ final class QueueChecks {
                 if (isUneven(cluster, share.queues()) && !share.isOnOneGroup() && reported.add(topics.getFirst())) {
                     findings.addAll(
                             withoutReduced(share, inspection),
-                            topic -> describeUneven(topic, share, cluster, commands));
+                            topic -> describeUneven(topic, share, cluster, commands, findings.limit()));
                 }
             });
         }
@@ -125,7 +126,7 @@ final class QueueChecks {
     }
 
     private static Finding describeUneven(
-            String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands topics) {
+            String topic, ClusterBalance.Share share, ClusterBalance cluster, TopicCommands topics, int limit) {
         List<TopicQueueEntry> entries = share.queues().stream()
                 .filter(entry -> isInUse(cluster, entry.baseQueues()) || isHalfAdded(cluster, entry))
                 .toList();
@@ -133,30 +134,32 @@ final class QueueChecks {
         int write = active.stream().mapToInt(QueueData::writeQueueNums).max().orElseThrow();
         // Consumers would never read a write queue that is not also a read queue.
         int read = active.stream().mapToInt(QueueData::readQueueNums).reduce(write, Math::max);
-        List<String> smaller = new ArrayList<>();
-        List<Repair> commands = new ArrayList<>();
-        for (TopicQueueEntry entry : entries) {
-            QueueData queues = entry.declared();
-            String group = queues.brokerName();
-            QueueData target = new QueueData(group, read, write, queues.perm() | PermName.WRITE, queues.topicSysFlag());
-            if (!hasSameNumbers(queues, target)) {
-                smaller.add(group);
-                commands.add(
-                        hasUnreadQueues(queues)
-                                ? Repair.omitting(Phrase.of(
-                                        "No command for {} on {}: repair write_queues_exceed_read first.",
-                                        topic,
-                                        group))
-                                : topics.resize(topic, target, entry));
-            }
-        }
+        List<TopicQueueEntry> tooSmall = entries.stream()
+                .filter(entry -> entry.declared().readQueueNums() < read
+                        || entry.declared().writeQueueNums() < write)
+                .toList();
+        List<String> smaller =
+                tooSmall.stream().map(TopicQueueEntry::brokerName).toList();
         Phrase cause = Phrase.of(
                 "{} has up to {} read and {} write queues on a broker group, but fewer on {}.",
                 topic,
                 read,
                 write,
                 Phrase.join(smaller));
-        return Finding.ofTopic(topic, cause).affecting(smaller).repairedBy(Repair.all(commands));
+        return Finding.ofTopic(topic, cause)
+                .affecting(smaller)
+                .repairedBy(Repair.ofFirst(limit, tooSmall, entry -> enlarge(topic, entry, read, write, topics)));
+    }
+
+    private static Repair enlarge(String topic, TopicQueueEntry entry, int read, int write, TopicCommands topics) {
+        QueueData queues = entry.declared();
+        String group = queues.brokerName();
+        if (hasUnreadQueues(queues)) {
+            return Repair.omitting(
+                    Phrase.of("No command for {} on {}: repair write_queues_exceed_read first.", topic, group));
+        }
+        QueueData target = new QueueData(group, read, write, queues.perm() | PermName.WRITE, queues.topicSysFlag());
+        return topics.resize(topic, target, entry);
     }
 
     /** Finds topics that have more write queues than read queues on a group. */
@@ -167,7 +170,9 @@ final class QueueChecks {
             List<TopicQueueEntry> queues = placement.queues();
             for (int i = 0; i < queues.size(); i++) {
                 if (hasUnreadQueues(queues.get(i).declared())) {
-                    findings.addAll(placement.topics(), topic -> describeUnread(topic, queues, inspection, commands));
+                    findings.addAll(
+                            placement.topics(),
+                            topic -> describeUnread(topic, queues, inspection, commands, findings.limit()));
                     break;
                 }
             }
@@ -212,25 +217,11 @@ final class QueueChecks {
                 && queues.writeQueueNums() > queues.readQueueNums();
     }
 
-    /** The queues have messages already, which consumers would skip. So the commands are comments. */
     private static Finding describeUnread(
-            String topic, List<TopicQueueEntry> entries, Inspection inspection, TopicCommands topics) {
+            String topic, List<TopicQueueEntry> entries, Inspection inspection, TopicCommands topics, int limit) {
         List<TopicQueueEntry> affected = entries.stream()
                 .filter(entry -> hasUnreadQueues(entry.declared()))
                 .toList();
-        List<Repair> commands = new ArrayList<>();
-        for (TopicQueueEntry entry : affected) {
-            QueueData queues = entry.declared();
-            BrokerData group = inspection.states().groups().get(queues.brokerName());
-            if (group != null && inspection.states().of(group.brokerName()) == GroupState.IN_SERVICE) {
-                int count = queues.writeQueueNums();
-                QueueData target =
-                        new QueueData(group.brokerName(), count, count, queues.perm(), queues.topicSysFlag());
-                commands.add(topics.resize(topic, target, entry).commentedOut());
-            } else {
-                commands.add(TopicDiagnosis.notInService(topic, queues.brokerName()));
-            }
-        }
         QueueData first = affected.getFirst().declared();
         Phrase cause = Phrase.of(
                 "{} has {} write queues but {} read queues on {}.",
@@ -240,6 +231,19 @@ final class QueueChecks {
                 first.brokerName());
         return Finding.ofTopic(topic, cause)
                 .affecting(affected.stream().map(TopicQueueEntry::brokerName).toList())
-                .repairedBy(Repair.all(commands));
+                .repairedBy(Repair.ofFirst(limit, affected, entry -> makeReadable(topic, entry, inspection, topics)));
+    }
+
+    /** The queues have messages already, which consumers would skip. So the commands are comments. */
+    private static Repair makeReadable(
+            String topic, TopicQueueEntry entry, Inspection inspection, TopicCommands topics) {
+        QueueData queues = entry.declared();
+        BrokerData group = inspection.states().groups().get(queues.brokerName());
+        if (group == null || inspection.states().of(group.brokerName()) != GroupState.IN_SERVICE) {
+            return TopicDiagnosis.notInService(topic, queues.brokerName());
+        }
+        int count = queues.writeQueueNums();
+        QueueData target = new QueueData(group.brokerName(), count, count, queues.perm(), queues.topicSysFlag());
+        return topics.resize(topic, target, entry).commentedOut();
     }
 }

@@ -34,11 +34,20 @@ final class StandingCheck {
         return name;
     }
 
-    /** Runs the check. A check that fails has a finding, so that its alert does not clear and doctor does not pass. */
     CheckResult run(Inspection inspection) {
+        return runGuarded(inspection, Findings.Window.first(name));
+    }
+
+    /** Like {@link #run(Inspection)}, but with all findings and commands. Meant for a layout with a single topic. */
+    CheckResult runCompletely(Inspection inspection) {
+        return runGuarded(inspection, Findings.Window.complete((_, _) -> true));
+    }
+
+    /** A check that fails has a finding, so that its alert does not clear and doctor does not pass. */
+    private CheckResult runGuarded(Inspection inspection, Findings.Window window) {
         List<String> silences = inspection.config().get(ConfigKeys.CHECKS_SILENCED);
         try {
-            Findings findings = new Findings(name, silences);
+            Findings findings = new Findings(name, silences, window);
             body.accept(inspection, findings);
             return findings.toResult(firstSeen, inspection.now());
         } catch (RuntimeException e) {

@@ -308,7 +308,8 @@ public final class StandingChecks {
         List<RemovedQueues> lost = sources.removals().lostQueues(topic);
         Inspection inspection =
                 run.inspection().withTopics(layout, lost.isEmpty() ? Map.of() : Map.of(topic, lost), expected);
-        OF_ONE_TOPIC.forEach((name, body) -> results.put(name, new StandingCheck(name, body).run(inspection)));
+        OF_ONE_TOPIC.forEach(
+                (name, body) -> results.put(name, new StandingCheck(name, body).runCompletely(inspection)));
         return new TopicVerdicts(topic, inspection, results);
     }
 

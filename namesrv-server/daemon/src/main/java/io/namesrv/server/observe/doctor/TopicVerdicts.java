@@ -303,7 +303,7 @@ final class TopicVerdicts {
         }
         List<String> similar = SimilarTopics.find(TopicChecks.namesInUse(inspection), topic);
         String usualAdvice = CheckDescription.of(CheckName.TOPIC_MISSING).advice();
-        Finding cause = new UnknownTopics(inspection, diagnosis)
+        Finding cause = new UnknownTopics(inspection, diagnosis, Integer.MAX_VALUE)
                 .describe(topic, similar, related.isEmpty())
                 .orAdvising(usualAdvice);
         if (ClientTopicRules.checkName(topic).isPresent()) {

@@ -28,6 +28,7 @@ final class UnknownTopics {
 
     private final Inspection inspection;
     private final TopicCommands commands;
+    private final int limit;
 
     /** The groups without a master whose topics are unknown. */
     private final List<String> absent;
@@ -41,11 +42,13 @@ final class UnknownTopics {
     private final boolean createdBySend;
     private final boolean hasOldClients;
 
-    UnknownTopics(Inspection inspection, TopicDiagnosis diagnosis) {
+    /** @param limit the number of groups for which a finding needs commands */
+    UnknownTopics(Inspection inspection, TopicDiagnosis diagnosis, int limit) {
         ClusterSources sources = inspection.sources();
         GroupStates states = inspection.states();
         this.inspection = inspection;
         this.commands = diagnosis.commands();
+        this.limit = limit;
         this.absent = Stream.of(states.outages().stream().map(Outage::group), states.groups().keySet().stream())
                 .flatMap(groups -> groups)
                 .filter(group -> states.masterOf(group).isEmpty() && !states.hasTopics(group))
@@ -117,7 +120,9 @@ final class UnknownTopics {
                         .updateTopic(topic, DEFAULT_QUEUES)
                         .with("-c", cluster.name())
                         .toRepair(topic)
-                : Repair.all(cluster.groups().keySet().stream()
-                        .map(group -> commands.create(topic, DEFAULT_QUEUES, TopicAttributes.NONE, group)));
+                : Repair.ofFirst(
+                        limit,
+                        cluster.groups().keySet(),
+                        group -> commands.create(topic, DEFAULT_QUEUES, TopicAttributes.NONE, group));
     }
 }

@@ -1,13 +1,17 @@
 package io.namesrv.server.daemon.observe;
 
+import static io.namesrv.server.support.TestBroker.numbered;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.alibaba.fastjson2.JSONObject;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
+import io.namesrv.server.observe.doctor.finding.Repair;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.ProblemsFixture;
+import io.namesrv.server.support.TestBroker.Topic;
+import io.namesrv.server.support.TestDaemon;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -15,6 +19,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that all findings, affected names and commands of a check can be read, although a report has only the first. */
 class LongRepairsDaemonTest extends ProblemsFixture {
@@ -105,6 +111,49 @@ class LongRepairsDaemonTest extends ProblemsFixture {
                 .contains("    # incomplete, see mqnamesrv doctor --commands broker_without_topics\n    mqadmin ");
         JSONObject problem = http.json("/api/v1/problems").getJSONArray("items").getJSONObject(0);
         assertThat(problem).containsEntry("affectedOmitted", 1).containsEntry("moreCommands", true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "topic_on_one_broker, single, 101",
+        "uneven_queues, uneven, 101",
+        "write_queues_exceed_read, unread, 102",
+        "topic_missing, nowhere, 102"
+    })
+    void regular_run_repairs_100_groups_of_a_topic_and_scripts_and_verdicts_repair_all(
+            String check, String topic, int groups) throws Exception {
+        Topic unread = new Topic("unread", 2, 4, 6, 0);
+        daemon.register(numbered(1).topics(new Topic("single"), new Topic("uneven").queues(8), unread));
+        for (int group = 2; group <= 103; group++) {
+            TestDaemon.register(daemon.connect(), numbered(group).topics(new Topic("uneven"), unread));
+        }
+        drain("b103"); // prevents one command for the whole cluster
+        keepQuerying("nowhere");
+
+        Repair regular = daemon.internals()
+                .inspector()
+                .withReport(report -> report.checks().stream()
+                        .filter(result -> result.name().equals(check))
+                        .flatMap(result -> result.findings().stream())
+                        .findFirst()
+                        .orElseThrow()
+                        .repair())
+                .join();
+
+        assertThat(regular.moreCommands()).isTrue();
+        assertThat(countBrokers(regular.commands()) + regular.omissions().size())
+                .isEqualTo(100);
+        assertThat(countBrokers(run("doctor --commands " + check).out().lines().toList()))
+                .isEqualTo(groups);
+        assertThat(countBrokers(verdict(topic))).isEqualTo(groups);
+    }
+
+    private static long countBrokers(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.contains("mqadmin updateTopic "))
+                .map(line -> line.substring(line.lastIndexOf(" -b ")))
+                .distinct()
+                .count();
     }
 
     @Test

@@ -91,7 +91,7 @@ public final class Findings {
         return silences;
     }
 
-    /** Returns how many affected names a finding needs, each with its commands. */
+    /** Returns for how many topics or groups a finding needs the names and commands. */
     public int limit() {
         return window.complete() ? Integer.MAX_VALUE : LIMIT;
     }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -64,6 +65,12 @@ public record Repair(
 
     public static Repair all(Stream<Repair> parts) {
         return all(parts.toList());
+    }
+
+    /** Joins the repairs of the first {@code limit} objects. The result is partial if there are more objects. */
+    public static <T> Repair ofFirst(int limit, Collection<T> objects, Function<T, Repair> repairer) {
+        Repair first = all(objects.stream().limit(limit).map(repairer));
+        return objects.size() > limit ? first.partial() : first;
     }
 
     /** Returns a repair that runs the command of this one, waits, and runs that of another. It has both or none. */
