@@ -134,6 +134,14 @@ public record ServerInternals(NamesrvController controller) {
         return controller.admin.peerComparison();
     }
 
+    /** Compares this server with its peers. The regular comparison must not run at the same time. */
+    public void compareNow() throws ReflectiveOperationException {
+        controller.peers.refresh();
+        Method compare = PeerComparisonJob.class.getDeclaredMethod("compare");
+        compare.setAccessible(true);
+        compare.invoke(comparisons());
+    }
+
     /** Advances the probes of masters, and decides on write stops. */
     public void probeNow() {
         controller.routeModule.silence().tick();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.namesrv.core.testing.FakeMonotonicClock;
 import io.namesrv.core.testing.FreePorts;
-import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -46,7 +45,7 @@ class LongListsBrowserTest {
             .with("brokersPerChannelMax", 200)
             .with("routeOrder", "name")
             .with("comparePeers", "127.0.0.1:" + PEER_PORT)
-            .withUnchecked(ConfigKeys.COMPARE_PEERS_INTERVAL_SECONDS, 10)
+            .with("comparePeersIntervalSeconds", 3600) // a comparison must not see a part of the cluster
             .with(new FakeMonotonicClock());
 
     @RegisterExtension
@@ -82,8 +81,8 @@ class LongListsBrowserTest {
 
     @Test
     void last_item_of_each_list_is_reached_and_a_long_repair_is_copied(@TempDir Path downloads) throws Exception {
-        browser.expectError("503 (Service Unavailable)"); // until the first comparison
         createCluster();
+        daemon.internals().compareNow();
         browser.open("#/compare");
         browser.awaitText("302 topics affected");
 
