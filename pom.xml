@@ -4,7 +4,7 @@
 
   <groupId>io.namesrv</groupId>
   <artifactId>namesrv</artifactId>
-  <version>3.1.0</version>
+  <version>3.2.0</version>
   <packaging>pom</packaging>
 
   <name>namesrv</name>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.namesrv</groupId>
     <artifactId>namesrv</artifactId>
-    <version>3.1.0</version>
+    <version>3.2.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

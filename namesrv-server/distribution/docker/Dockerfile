@@ -1,5 +1,5 @@
 # Builds an image that replaces Apache's. Copy the distribution (namesrv-VERSION.tar.gz) next to this file, then run:
-#     docker build --build-arg VERSION=3.1.0 -t namesrv:3.1.0 .
+#     docker build --build-arg VERSION=3.2.0 -t namesrv:3.2.0 .
 ARG JRE=eclipse-temurin:25-jre
 
 FROM ${JRE} AS build

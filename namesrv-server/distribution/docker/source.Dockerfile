@@ -1,8 +1,8 @@
 # Builds the image from the sources, without Java or Maven on the host. In the root directory of a clone, run:
-#     docker build -f namesrv-server/distribution/docker/source.Dockerfile -t namesrv:3.1.0 .
+#     docker build -f namesrv-server/distribution/docker/source.Dockerfile -t namesrv:3.2.0 .
 ARG JRE=eclipse-temurin:25-jre
 ARG MAVEN=maven:3.10-eclipse-temurin-25
-ARG VERSION=3.1.0
+ARG VERSION=3.2.0
 
 FROM ${MAVEN} AS compile
 WORKDIR /source

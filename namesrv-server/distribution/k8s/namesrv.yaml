@@ -81,7 +81,7 @@ spec:
       containers:
         - name: namesrv
           # Build it with share/docker/Dockerfile.
-          image: namesrv:3.1.0
+          image: namesrv:3.2.0
           env:
             # The volume keeps routes, events, the key/value configuration and settings that were changed at runtime.
             - name: JAVA_OPT

@@ -20,7 +20,7 @@
     <dependency>
       <groupId>io.namesrv</groupId>
       <artifactId>namesrv-embedded</artifactId>
-      <version>3.1.0</version>
+      <version>3.2.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
