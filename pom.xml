@@ -95,7 +95,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <selenium.version>4.55.0</selenium.version>
     <auto-service.version>1.1.1</auto-service.version>
-    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <kubernetes-client.version>28.0.0</kubernetes-client.version>
     <fabric8.version>8.0.0</fabric8.version>
     <gson.version>2.15.0</gson.version>
 
