@@ -184,11 +184,13 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <forkCount>2</forkCount>
+              <forkCount>${test.forks}</forkCount>
               <groups>browser</groups>
               <includes>
                 <include>**/*BrowserTest.java</include>
               </includes>
+              <!-- AllPagesBrowserTest takes longest, so it must not start last. -->
+              <runOrder>alphabetical</runOrder>
               <skipITs>${skipInterop}</skipITs>
             </configuration>
           </execution>

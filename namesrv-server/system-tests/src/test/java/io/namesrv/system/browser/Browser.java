@@ -57,13 +57,12 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
     public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
         return Chromium.isInstalled() || "required".equals(System.getenv("NAMESRV_BROWSER"))
                 ? ConditionEvaluationResult.enabled("Chromium is installed or required")
-                : ConditionEvaluationResult.disabled("chromium and chromedriver (chromium-driver) are not installed");
+                : ConditionEvaluationResult.disabled("chromium-headless-shell or chromedriver is not installed");
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        driver = context.getRoot()
-                .getStore(ExtensionContext.Namespace.GLOBAL)
+        driver = context.getStore(ExtensionContext.StoreScope.LAUNCHER_SESSION, ExtensionContext.Namespace.GLOBAL)
                 .computeIfAbsent(Chromium.class, key -> new Chromium(), Chromium.class)
                 .driver();
         expectedErrors.clear();

@@ -10,8 +10,14 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
-/** A headless Chromium that all tests share. Debian's packages are {@code chromium} and {@code chromium-driver}. */
+/**
+ * The browser that all tests of a JVM share. Chromium's headless shell needs half of the CPU time of the full browser.
+ * Debian's packages are {@code chromium-headless-shell} and {@code chromium-driver}.
+ */
 final class Chromium implements AutoCloseable {
+    private static final String BROWSER = "chromium-headless-shell";
+    private static final String DRIVER = "chromedriver";
+
     /** Warns at each start if Selenium does not know this version of Chromium. The reference keeps its level. */
     private static final Logger SELENIUM_LOGGER = Logger.getLogger("org.openqa.selenium.devtools");
 
@@ -24,10 +30,11 @@ final class Chromium implements AutoCloseable {
         logs.enable(LogType.BROWSER, Level.ALL);
         logs.enable(LogType.PERFORMANCE, Level.ALL);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary(program("chromium"));
+        options.setBinary(program(BROWSER));
         options.setCapability("goog:loggingPrefs", logs);
         options.addArguments(
-                "--headless=new",
+                "--enable-bfcache", // keeps the pages of the history alive, as the full browser does
+                "--disable-gpu",
                 "--no-sandbox", // required to run as root
                 "--disable-dev-shm-usage",
                 "--disable-background-networking",
@@ -36,15 +43,14 @@ final class Chromium implements AutoCloseable {
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost");
         driver = new ChromeDriver(
                 new ChromeDriverService.Builder() // without a path Selenium tries to download a driver
-                        .usingDriverExecutable(program("chromedriver"))
+                        .usingDriverExecutable(program(DRIVER))
                         .usingAnyFreePort()
                         .build(),
                 options);
     }
 
     static boolean isInstalled() {
-        return Programs.find("chromium").isPresent()
-                && Programs.find("chromedriver").isPresent();
+        return Programs.find(BROWSER).isPresent() && Programs.find(DRIVER).isPresent();
     }
 
     private static File program(String name) {
