@@ -1,11 +1,13 @@
 package io.namesrv.system.script;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.support.DaemonProcess;
 import io.namesrv.server.support.DaemonProcess.ExitResult;
+import io.namesrv.system.support.Distribution;
 import io.namesrv.system.support.Scripts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,11 +47,44 @@ final class ScriptArchiveIT {
 
     private Scripts scripts;
 
+    /** Runs the slow command only once: with a strict umask, and with the settings of an installed server. */
     @BeforeAll
     static void createCopy() throws Exception {
         Scripts copy = new Scripts(shared).useCopyAt(shared.resolve("copy"));
-        ExitResult result = copy.run("sh", "-c", "umask 077 && sh mqnamesrv class-archive && cp -pR .. ../../backup");
-        assertThat(result).isEqualTo(new ExitResult(0, copy.root().resolve("lib/namesrv.jsa") + "\n", ""));
+        Path conf = copy.root().resolve("conf");
+        try (ServerSocket usedPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            configureServer(copy, Files.createDirectory(shared.resolve("data")), usedPort.getLocalPort());
+
+            assertThat(copy.run("sh", "-c", "umask 077 && sh mqnamesrv class-archive"))
+                    .isEqualTo(new ExitResult(0, copy.root().resolve("lib/namesrv.jsa") + "\n", ""));
+        }
+        for (String file : List.of("namesrv.properties", "logback.xml")) {
+            Files.copy(Distribution.root().resolve("conf").resolve(file), conf.resolve(file), REPLACE_EXISTING);
+        }
+        assertThat(copy.run("cp", "-pR", "..", "../../backup").exitCode()).isZero();
+    }
+
+    /** Sets a port, and lets all files of the server be in the directory {@code data}. */
+    private static void configureServer(Scripts server, Path data, int port) throws IOException {
+        Path conf = server.root().resolve("conf");
+        Files.writeString(conf.resolve("namesrv.properties"), """
+                routeSnapshotDir=%1$s/routes
+                kvConfigPath=%1$s/kvConfig.json
+                metricsPort=%2$d
+                """.formatted(data, port));
+        Files.writeString(conf.resolve("logback.xml"), """
+                <configuration>
+                  <appender name="file" class="ch.qos.logback.core.FileAppender">
+                    <file>%s/namesrv.log</file>
+                    <encoder><pattern>%%m%%n</pattern></encoder>
+                  </appender>
+                  <root><appender-ref ref="file"/></root>
+                </configuration>
+                """.formatted(data));
+        server.with("NAMESRV_CONF_PID_FILE", data + "/pid")
+                .with("NAMESRV_LOG_DIR", data + "/logs")
+                .with("JAVA_OPT", "-Duser.home=" + data)
+                .with("JAVA_OPT_EXT", "-Xlog:gc:file=" + data + "/gc.log");
     }
 
     @BeforeEach
@@ -223,34 +258,8 @@ final class ScriptArchiveIT {
     }
 
     @Test
-    void command_uses_no_settings_files_or_ports_of_the_installed_server() throws Exception {
-        Path conf = scripts.useCopyAt(home.resolve("copy")).root().resolve("conf");
-        Path data = Files.createDirectory(home.resolve("data"));
-        try (ServerSocket usedPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Files.writeString(conf.resolve("namesrv.properties"), """
-                    routeSnapshotDir=%1$s/routes
-                    kvConfigPath=%1$s/kvConfig.json
-                    metricsPort=%2$d
-                    """.formatted(data, usedPort.getLocalPort()));
-            Files.writeString(conf.resolve("logback.xml"), """
-                    <configuration>
-                      <appender name="file" class="ch.qos.logback.core.FileAppender">
-                        <file>%s/namesrv.log</file>
-                        <encoder><pattern>%%m%%n</pattern></encoder>
-                      </appender>
-                      <root><appender-ref ref="file"/></root>
-                    </configuration>
-                    """.formatted(data));
-            scripts.with("NAMESRV_CONF_PID_FILE", data + "/pid")
-                    .with("NAMESRV_LOG_DIR", data + "/logs")
-                    .with("JAVA_OPT", "-Duser.home=" + data)
-                    .with("JAVA_OPT_EXT", "-Xlog:gc:file=" + data + "/gc.log");
-
-            assertThat(scripts.run("sh", "mqnamesrv", "class-archive").exitCode())
-                    .isZero();
-        }
-
-        assertThat(data).isEmptyDirectory();
+    void command_uses_no_settings_files_or_ports_of_the_installed_server() {
+        assertThat(shared.resolve("data")).isEmptyDirectory();
     }
 
     @Test
