@@ -17,6 +17,7 @@ import static io.namesrv.remoting.protocol.RequestCode.UPDATE_NAMESRV_CONFIG;
 import static io.namesrv.remoting.protocol.RequestCode.WIPE_WRITE_PERM_OF_BROKER;
 import static io.namesrv.server.support.Request.route;
 
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.remoting.protocol.SerializeType;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.SloppyFile;
@@ -45,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("interop")
 final class ApacheComparisonTest {
     private static final long SEED = Long.getLong("comparison.seed", 1);
-    private static final int STEPS = Integer.getInteger("comparison.steps", 400);
+    private static final int STEPS = Integer.getInteger("comparison.steps", Rounds.of(150, 400));
 
     /**
      * No two names share a hash bucket ("Order of brokers"). Their order in a route is not alphabetical. With the groups

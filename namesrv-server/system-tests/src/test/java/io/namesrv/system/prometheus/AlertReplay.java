@@ -3,6 +3,7 @@ package io.namesrv.system.prometheus;
 import com.alibaba.fastjson2.JSON;
 import com.alibaba.fastjson2.JSONObject;
 import com.alibaba.fastjson2.JSONPath;
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.observe.metrics.AlertRules;
 import io.namesrv.server.support.Checkout;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Replays recorded metrics against the critical alerts about brokers, with each possible shift of the scrapes. */
+/** Replays recorded metrics against the critical alerts about brokers. The long run tries each shift of the scrapes. */
 final class AlertReplay {
     /** Replaces the title of an incident whose alert has ended. */
     static final String ENDED = "";
@@ -75,7 +76,8 @@ final class AlertReplay {
                 JSON.toJSONString(Map.of("groups", List.of(Map.of("name", "all", "rules", rules)))));
 
         List<Object> tests = new ArrayList<>();
-        for (int shift = 0; shift < SCRAPE_SECONDS; shift += RecordedCluster.RECORD_SECONDS) {
+        for (int round = 0; round < Rounds.of(1, SCRAPE_SECONDS / RecordedCluster.RECORD_SECONDS); round++) {
+            int shift = round * RecordedCluster.RECORD_SECONDS;
             tests.add(Map.of(
                     "name", "scrapes shifted by " + shift + " s",
                     "interval", RecordedCluster.RECORD_SECONDS + "s",

@@ -1,5 +1,6 @@
 package io.namesrv.system.prometheus;
 
+import io.namesrv.core.testing.Rounds;
 import io.namesrv.server.support.TestBroker.Topic;
 import io.namesrv.system.prometheus.RecordedCluster.Fault;
 import java.nio.file.Path;
@@ -121,11 +122,11 @@ final class NotificationsTest {
         alerts.verify(cluster, directory);
     }
 
-    /** The repetitions meet the checks at each second of their interval. */
+    /** The ten repetitions of the long run meet the checks at each second of their interval. */
     @ParameterizedTest
     @CsvSource({"FREEZE, 10", "DEAD_MACHINE, 10", "KILL, 15"})
     void short_failure_of_a_master_does_not_notify(Fault fault, int seconds) throws Exception {
-        for (int i = 0; i < 10; i++) {
+        for (int i = 0; i < Rounds.of(3, 10); i++) {
             cluster.fail(fault, "a0");
             cluster.run(seconds);
             cluster.recover("a0");
