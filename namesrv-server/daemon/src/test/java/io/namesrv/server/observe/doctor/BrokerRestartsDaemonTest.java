@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BrokerRestartsDaemonTest extends ProblemsFixture {
 
     @Test
-    void master_that_keeps_crashing_is_a_warning() throws Exception {
+    void master_that_keeps_crashing_is_a_warning_also_after_a_restart() throws Exception {
+        daemon.with("routeSnapshotEnable", true).restart();
         for (int crashes = 1; crashes <= 3; crashes++) {
             try (DaemonConnection connection = daemon.connect()) {
                 TestDaemon.register(connection, broker(1, "orders"));
@@ -32,9 +33,14 @@ class BrokerRestartsDaemonTest extends ProblemsFixture {
         }
         daemon.register(broker(1, "orders"));
 
-        assertThat(problems())
-                .containsExactly(
-                        "master_crashing: The master of b1 at 10.1.0.2:10911 was lost 3 times within 10 minutes.");
+        String warning = "master_crashing: The master of b1 at 10.1.0.2:10911 was lost 3 times within 10 minutes.";
+        assertThat(problems()).containsExactly(warning);
+
+        // The snapshot contains the master, although the restored events remove it three times.
+        daemon.restartWithEvents();
+        daemon.register(broker(1, "orders"));
+
+        assertThat(problems()).containsExactly(warning);
     }
 
     @Test
