@@ -38,8 +38,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Follows the recipe of {@code operate.md} for a lost store, while a producer keeps running, and so does another group's
- * master of the other major version.
+ * Follows the recipes of {@code operate.md} for a lost store, while a producer keeps running. If the group has a slave,
+ * another group's master of the other major version runs too.
  */
 @Tag("field")
 @SuppressWarnings("NullAway.Init") // the test starts the cluster
@@ -97,8 +97,7 @@ final class LostStoreFieldTest {
     void recipe_restores_messages_queues_and_offsets_after_the_slave_has_copied_the_empty_tables(String version)
             throws Exception {
         startCluster(version);
-        String readUntil = DateTimeFormatter.ofPattern("uuuu-MM-dd'#'HH:mm:ss:SSS")
-                .format(LocalDateTime.now(ZoneId.systemDefault()));
+        String readUntil = localTime();
         clients.start(PRODUCER, "-DoutlastFailures=true");
         consumeAndStop(RESTING, ACTIVE);
         Map<String, Long> restingOffsets = offsets(master, RESTING);
@@ -123,9 +122,7 @@ final class LostStoreFieldTest {
         stop(clients.process(ACTIVE));
         FileOperations.deleteTree(storeOf(master));
         copyStoreAndStartBrokers();
-        String repair =
-                ManualCommands.section("operate.md", "4. Restore the topics").strip();
-        assertThat(shell.run(repair + " --yes", Map.of())).contains("arrived in the routes");
+        restoreTopics();
         if (!version.equals(OLDEST)) {
             assertThat(query(master, GET_ALL_TOPIC_CONFIG)).contains("\"message.type\":\"DELAY\"");
         }
@@ -156,7 +153,60 @@ final class LostStoreFieldTest {
         assertGroupIsWhole(RESTING, restingOffsets, replicated);
     }
 
-    private void startCluster(String version) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {OLDEST, Clusters.NEWEST})
+    void running_consumer_gets_all_new_messages_of_a_master_without_a_slave(String version) throws Exception {
+        startMaster(version);
+        Clusters.awaitRegistered(namesrv, master);
+        sendEarlyMessages();
+        clients.start(PRODUCER, "-DoutlastFailures=true");
+        consume(ACTIVE);
+        String readUntil = localTime();
+        // The producer must reach the empty master first, which otherwise depends on the retry intervals of both clients.
+        clients.process(ACTIVE).pause();
+        masterProcess.kill();
+        FileOperations.deleteTree(storeOf(master));
+        clients.startCounting();
+
+        processes.add(peers.startBroker(master));
+        createGroup(ACTIVE);
+        await().atMost(REPLICATION_LIMIT).until(() -> newMessages().size() > QUEUES);
+        List<Message> first = newMessages();
+        long earlier = clients.messages(ACTIVE).count();
+        clients.process(ACTIVE).resume();
+        await().atMost(REPLICATION_LIMIT)
+                .untilAsserted(() -> assertThat(shell.run("mqnamesrv status || true", Map.of()))
+                        .contains("master_lacks_topics"));
+        restoreTopics();
+        assertThat(clients.messages(ACTIVE).skip(earlier))
+                .as("messages before the reset")
+                .isNotEmpty()
+                .doesNotContain(first.getFirst());
+
+        ManualCommands.instruction("operate.md", "Keep the new messages instead", "(Reset the offsets) of every");
+        resetOffsets(readUntil);
+
+        await().atMost(REPLICATION_LIMIT)
+                .until(() -> firstOffsets(newMessages().stream()).size() == QUEUES);
+        List<Message> sent = newMessages();
+        await().atMost(REPLICATION_LIMIT)
+                .untilAsserted(
+                        () -> assertThat(clients.messages(ACTIVE).skip(earlier)).containsAll(sent));
+    }
+
+    /** Returns the first messages of each queue of the new store. The producer can report one of the lost store late. */
+    private List<Message> newMessages() {
+        return clients.sent(TOPIC).stream()
+                .filter(message -> message.offset() < EARLY_MESSAGES / QUEUES)
+                .toList();
+    }
+
+    private static String localTime() {
+        return DateTimeFormatter.ofPattern("uuuu-MM-dd'#'HH:mm:ss:SSS")
+                .format(LocalDateTime.now(ZoneId.systemDefault()));
+    }
+
+    private void startMaster(String version) throws Exception {
         namesrv = processes.add(NamesrvProcess.start(directory, 0, Map.of("adminPort", "" + adminPort)));
         peers = programs(version).withJvmOptions(ApachePeers.QUICK_REBALANCE);
         shell = new OperatorShell(directory, programs(versionOfMqadmin()), adminPort);
@@ -167,10 +217,18 @@ final class LostStoreFieldTest {
         assertThat(programs(Clusters.NEWEST).mqadmin(creation.split(" ", -1))).contains("success");
         createGroup(RESTING);
         createGroup(ACTIVE);
+    }
+
+    private void startCluster(String version) throws Exception {
+        startMaster(version);
         processes.add(peers.startBroker(slave));
         otherProcess = processes.add(
                 programs(version.equals(OLDEST) ? Clusters.NEWEST : OLDEST).startBroker(other));
         Clusters.awaitRegistered(namesrv, master, slave, other);
+        sendEarlyMessages();
+    }
+
+    private void sendEarlyMessages() throws Exception {
         assertThat(earlyMessages("send")).contains("sent to [broker-a]");
         await().atMost(REGISTRATION_LIMIT).until(() -> messageCount(master) == EARLY_MESSAGES);
     }
@@ -184,8 +242,15 @@ final class LostStoreFieldTest {
         return age.equals("oldest") ? OLDEST : Clusters.NEWEST;
     }
 
-    /** Lets new consumer groups store an offset for each queue. */
     private void consumeAndStop(String... groups) throws Exception {
+        consume(groups);
+        for (String group : groups) {
+            stop(clients.process(group));
+        }
+    }
+
+    /** Lets new consumer groups store an offset for each queue. */
+    private void consume(String... groups) throws Exception {
         clients.awaitQueues(PRODUCER, QUEUES);
         for (String group : groups) {
             clients.start(group);
@@ -195,7 +260,6 @@ final class LostStoreFieldTest {
                     .untilAsserted(() -> assertThat(offsets(master, group).values())
                             .hasSize(QUEUES)
                             .allMatch(offset -> offset > EARLY_MESSAGES / QUEUES));
-            stop(clients.process(group));
         }
     }
 
@@ -241,6 +305,12 @@ final class LostStoreFieldTest {
         processes.add(peers.startBroker(master));
         processes.add(peers.startBroker(slave));
         run("3. Start the brokers", 0, master);
+    }
+
+    private void restoreTopics() throws Exception {
+        String repair =
+                ManualCommands.section("operate.md", "4. Restore the topics").strip();
+        assertThat(shell.run(repair + " --yes", Map.of())).contains("arrived in the routes");
     }
 
     private void createConsumerGroups() throws Exception {
