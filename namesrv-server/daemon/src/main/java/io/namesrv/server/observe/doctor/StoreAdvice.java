@@ -26,7 +26,7 @@ record StoreAdvice(GroupStates states, RememberedTopics remembered) {
                 return evidence;
             } else if (!mayNeedStoreOfSlave(group)) {
                 return Phrase.of(
-                        "{} If its store is empty and you want to restore it, stop the writes to this master now, because the restore discards them.",
+                        "{} If its store is empty and you will copy another store to it, such as a backup, stop the writes to this master now, because that copy discards them. Restoring only the topics discards no messages.",
                         evidence);
             }
             return hasRunningSlave(name)

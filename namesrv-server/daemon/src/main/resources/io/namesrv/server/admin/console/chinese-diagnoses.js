@@ -612,8 +612,8 @@ export const CHINESE_DIAGNOSES = {
   'earlier topics forgotten: {}': '不再记住原有的主题：{0}',
   'topics removed from the routes, because the master lacks them: {}': '因 Master 缺少而从路由中移除的主题：{0}',
   '{}; removed from their routes: {}': '{0}；已从它们的路由中移除：{1}',
-  '{} If its store is empty and you want to restore it, stop the writes to this master now, because the restore discards them.':
-    '{0}如果它的存储是空的，而你打算恢复存储，请立即停止向该 Master 写入，因为恢复会丢弃这些消息。',
+  '{} If its store is empty and you will copy another store to it, such as a backup, stop the writes to this master now, because that copy discards them. Restoring only the topics discards no messages.':
+    '{0}如果它的存储是空的，而你打算把备份等其他存储复制过来，请立即停止向该 Master 写入，因为复制会丢弃这些消息。只恢复主题不会丢弃任何消息。',
   '{} If its store is empty, start the brokers of this group only as described in docs/operate.md#replace-the-store-of-a-master.':
     '{0}如果它的存储是空的，启动该组的 Broker 时务必按 docs/zh-CN/operate.md 中的“更换 Master 的存储”操作。',
   '{} If its store is empty, stop this master now. Then stop its slave before it copies the empty tables, and follow docs/operate.md#replace-the-store-of-a-master.':

@@ -153,6 +153,18 @@ class RepairCommandDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void summary_says_that_only_the_copy_of_a_store_discards_messages() throws Exception {
+        SimulatedMaster lost = master(ORDERS, BILLS);
+        master(ORDERS, BILLS);
+        loseStore(lost);
+
+        assertThat(run(cli(), "repair master_lacks_topics").err())
+                .contains("If its store is empty and you will copy another store to it, such as a backup, stop the"
+                        + " writes to this master now, because that copy discards them."
+                        + " Restoring only the topics discards no messages.\n");
+    }
+
+    @Test
     void summary_counts_all_pages_of_a_plan() throws Exception {
         master(IntStream.range(0, 4100).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new));
         master();
