@@ -5,7 +5,6 @@ import io.namesrv.server.admin.api.Pagination.Page;
 import io.namesrv.server.admin.http.AdminAuthorizer;
 import io.namesrv.server.admin.http.AdminException;
 import io.namesrv.server.admin.http.AdminLimits;
-import io.namesrv.server.admin.http.BearerToken;
 import io.namesrv.server.admin.http.ServerSelector;
 import io.namesrv.server.cli.output.HumanReadable;
 import io.namesrv.server.json.RecordJson;
@@ -68,7 +67,7 @@ final class AdminClient {
     }
 
     private final String baseUrl;
-    private final Optional<BearerToken> token;
+    private final Optional<CommandToken> token;
     private final Map<String, String> commonHeaders;
 
     /**
@@ -77,11 +76,11 @@ final class AdminClient {
      * @param address {@code HOST:PORT}, with an IPv6 address in brackets
      * @param token the {@code adminToken} of the name server, if it has one
      */
-    AdminClient(String address, Optional<String> token) {
-        this("http://" + address, token.map(BearerToken::new), Map.of());
+    AdminClient(String address, Optional<CommandToken> token) {
+        this("http://" + address, token, Map.of());
     }
 
-    private AdminClient(String baseUrl, Optional<BearerToken> token, Map<String, String> commonHeaders) {
+    private AdminClient(String baseUrl, Optional<CommandToken> token, Map<String, String> commonHeaders) {
         this.baseUrl = baseUrl;
         this.token = token;
         this.commonHeaders = commonHeaders;
@@ -108,7 +107,25 @@ final class AdminClient {
      *     if there is no valid response
      */
     Response get(String path) throws CliException {
-        return receive(open("GET", path, READ_TIMEOUT, Map.of()));
+        return send("GET", path, READ_TIMEOUT, Map.of());
+    }
+
+    private Response send(String method, String path, Duration readTimeout, Map<String, String> headers)
+            throws CliException {
+        Response response = receive(open(method, path, readTimeout, headers));
+        return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && reloadToken()
+                ? receive(open(method, path, readTimeout, headers))
+                : response;
+    }
+
+    /** Reads the token again after the server has rejected it. Returns whether there is another one to try. */
+    boolean reloadToken() {
+        return token.isPresent() && token.get().reload();
+    }
+
+    /** Returns the hint for a response with the status 401. */
+    String tokenHint() {
+        return token.map(CommandToken::hint).orElse(CommandToken.MISSING_HINT);
     }
 
     /** Applies the read timeout to the whole response, because a response that keeps arriving slowly never reaches it. */
@@ -176,7 +193,7 @@ final class AdminClient {
 
     /** Like {@link #get(String)}, for a POST request without a body. */
     Response post(String path, Duration readTimeout) throws CliException {
-        return receive(open("POST", path, readTimeout, Map.of("Content-Type", "application/json")));
+        return send("POST", path, readTimeout, Map.of("Content-Type", "application/json"));
     }
 
     private String bodyOf(Response response) throws CliException {
@@ -233,7 +250,7 @@ final class AdminClient {
             // The hints of the server name paths and headers of the HTTP API.
             String hint = switch (error.code()) {
                 case AdminException.BROKER_NOT_FOUND -> error.hint().replace("/api/v1/", "mqnamesrv ");
-                case "unauthorized" -> "set NAMESRV_ADMIN_TOKEN to the adminToken of the server, or pass its -c FILE";
+                case "unauthorized" -> tokenHint();
                 default -> error.hint();
             };
             return error.message() + (hint.isEmpty() ? "" : " (" + hint + ")");
@@ -261,7 +278,8 @@ final class AdminClient {
             connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
             connection.setReadTimeout((int) readTimeout.toMillis());
             connection.setInstanceFollowRedirects(false);
-            token.ifPresent(bearer -> connection.setRequestProperty("Authorization", bearer.header()));
+            token.flatMap(CommandToken::header)
+                    .ifPresent(header -> connection.setRequestProperty("Authorization", header));
             // Do not reuse connections: the server could have stopped after the previous request.
             connection.setRequestProperty("Connection", "close");
             commonHeaders.forEach(connection::setRequestProperty);

@@ -2,11 +2,9 @@ package io.namesrv.server.cli.command;
 
 import io.namesrv.remoting.UserText;
 import io.namesrv.remoting.netty.HostPort;
-import io.namesrv.server.admin.AdminToken;
 import io.namesrv.server.admin.http.ServerSelector;
 import io.namesrv.server.config.ConfigKeys;
 import io.namesrv.server.config.NamesrvConfig;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +32,7 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
      * @param explicitToken replaces the token in the settings
      * @param probe whether to start with the metrics server, which needs no token
      */
-    final List<AdminClient> localClients(Optional<String> explicitToken, boolean probe) throws CliException {
+    final List<AdminClient> localClients(Optional<CommandToken> explicitToken, boolean probe) throws CliException {
         Optional<NamesrvConfig> localConfig =
                 cliContext.localSettings(configFile, ConfigKeys.ADMIN_PORT, ConfigKeys.ADMIN_BIND_ADDRESS);
         if (localConfig.isEmpty()) {
@@ -52,7 +50,7 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
             clients.add(new AdminClient(
                     HostPort.ofLocalServer(
                             settings.get(ConfigKeys.ADMIN_BIND_ADDRESS), settings.get(ConfigKeys.ADMIN_PORT)),
-                    explicitToken.or(() -> readToken(settings))));
+                    explicitToken.or(() -> Optional.of(CommandToken.of(settings)))));
         }
         if (clients.isEmpty()) {
             throw new CliException(ExitCode.UNREACHABLE, describeDisabled(settings));
@@ -74,19 +72,13 @@ abstract class ConfiguredCommand extends CliCommand implements Callable<Integer>
                 + " (set adminPort to a free port, or use --admin for another server)";
     }
 
-    /** Returns the token of the server on this machine; empty if this user cannot read its file. */
-    private static Optional<String> readToken(NamesrvConfig settings) {
-        try {
-            return new AdminToken(settings).current();
-        } catch (IOException _) {
-            return Optional.empty(); // the server denies the request, and the command reports that
-        }
-    }
-
     /** Returns this token, or else the one in the environment. */
-    final Optional<String> tokenOrVariable(Optional<String> token) {
+    final Optional<CommandToken> tokenOrVariable(Optional<String> token) {
+        String source = (token.isPresent() ? "--token" : "NAMESRV_ADMIN_TOKEN")
+                + (configFile == null ? "" : ", which overrides -c FILE");
         return token.or(() -> Optional.ofNullable(cliContext.environment().get("NAMESRV_ADMIN_TOKEN")))
                 .map(UserText::strip)
-                .filter(text -> !text.isEmpty());
+                .filter(text -> !text.isEmpty())
+                .map(text -> CommandToken.of(source, text));
     }
 }

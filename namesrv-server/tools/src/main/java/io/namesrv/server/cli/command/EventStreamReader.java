@@ -87,6 +87,12 @@ final class EventStreamReader {
             if (status >= 500 && !first) {
                 throw new IOException("HTTP status " + status);
             }
+            if (status == HttpURLConnection.HTTP_UNAUTHORIZED) {
+                if (client.reloadToken()) {
+                    throw new IOException("the admin token was replaced");
+                }
+                throw new CliException("cannot read the event stream: HTTP status 401 (" + client.tokenHint() + ")");
+            }
             if (status != HttpURLConnection.HTTP_OK) {
                 client.rejectOtherServer(connection);
                 throw new CliException("cannot read the event stream: HTTP status " + status);

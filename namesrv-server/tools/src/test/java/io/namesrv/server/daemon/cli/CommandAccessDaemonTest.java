@@ -2,12 +2,15 @@ package io.namesrv.server.daemon.cli;
 
 import static io.namesrv.server.support.TestBroker.master;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.testing.FreePorts;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.support.TestDaemon;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -108,10 +111,72 @@ final class CommandAccessDaemonTest {
                         new Result(
                                 77,
                                 "",
-                                "not allowed to query the health: authentication required (set NAMESRV_ADMIN_TOKEN to the adminToken of the server, or pass its -c FILE)\n"));
+                                "not allowed to query the health: authentication required (the server has rejected the token from --token)\n"));
 
         daemon.with("metricsPort", FreePorts.forServer()).restart();
         assertThat(invocation().run("health", "--token", "wrong")).isEqualTo(new Result(0, "", ""));
+    }
+
+    @Test
+    void denial_names_the_source_of_the_token() throws Exception {
+        Path token = Files.writeString(daemon.home().resolve("token"), "previous");
+        Path settings = Files.writeString(
+                daemon.home().resolve("other.properties"),
+                "bindAddress=127.0.0.1\nlistenPort=" + daemon.port() + "\nadminPort=" + port);
+        CliInvocation withFile = invocation().with("adminTokenFile", token);
+
+        assertThat(invocation()
+                        .environment("NAMESRV_ADMIN_TOKEN", "previous")
+                        .run("clusters", "-c", settings.toString())
+                        .err())
+                .isEqualTo("authentication required (the server has rejected the token from NAMESRV_ADMIN_TOKEN,"
+                        + " which overrides -c FILE)\n");
+        assertThat(withFile.run("clusters").err())
+                .isEqualTo("authentication required (the server has rejected the token from adminTokenFile " + token
+                        + ")\n");
+        Files.delete(token);
+        assertThat(withFile.run("clusters").err())
+                .startsWith("authentication required (adminTokenFile: cannot read " + token);
+    }
+
+    @Test
+    void watch_continues_with_the_new_token_of_the_file() throws Exception {
+        Path token = Files.writeString(daemon.home().resolve("token"), "previous");
+        daemon.with("adminTokenFile", token).restart();
+
+        Result result = invocation()
+                .with("adminTokenFile", token)
+                .maxPauses(1)
+                .duringPauses(() -> replace(token))
+                .run("clusters", "--watch", "1");
+
+        assertThat(result.err()).doesNotContain("authentication required");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @Test
+    void followed_events_continue_with_the_new_token_of_the_file() throws Exception {
+        Path token = Files.writeString(daemon.home().resolve("token"), "previous");
+        daemon.with("adminTokenFile", token).restart();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        CliInvocation following =
+                invocation().with("adminTokenFile", token).maxPauses(2).captureOutput(out);
+        Thread.ofPlatform().daemon().start(() -> following.run("events", "-f"));
+        await().until(() -> out.toString(StandardCharsets.UTF_8).contains("daemon_started"));
+
+        replace(token);
+        daemon.register(master());
+
+        await().until(() -> out.toString(StandardCharsets.UTF_8).contains("broker_registered  b1/0"));
+    }
+
+    private void replace(Path tokenFile) {
+        try {
+            Files.writeString(tokenFile, "next");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        await().until(() -> statusOf("localhost", "next").equals("200"));
     }
 
     @Test
