@@ -47,6 +47,7 @@ public record RepairJob(Selection selection, List<TopicChange> unfinished) {
         Set<String> topics = unfinished.stream().map(TopicChange::topic).collect(Collectors.toSet());
         Set<TopicChange.Place> places =
                 unfinished.stream().map(TopicChange::place).collect(Collectors.toSet());
+        Set<String> groups = unfinished.stream().map(TopicChange::group).collect(Collectors.toSet());
         // A new plan can choose another further group.
         boolean oneGroup = selection.checks().contains(CheckName.TOPIC_ON_ONE_BROKER.label());
         List<TopicChange> further = present.items().stream()
@@ -57,6 +58,8 @@ public record RepairJob(Selection selection, List<TopicChange> unfinished) {
                 further.isEmpty() ? List.of() : present.warnings(),
                 present.omissions().stream()
                         .filter(omission -> omission.literals().noneMatch(topics::contains))
+                        // An omission names its subject first, and the finding of a group names no topics.
+                        .filter(omission -> omission.literals().limit(1).noneMatch(groups::contains))
                         .toList(),
                 List.of(),
                 present.unconfirmed(),

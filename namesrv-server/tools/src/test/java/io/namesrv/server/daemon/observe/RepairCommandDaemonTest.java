@@ -455,6 +455,21 @@ class RepairCommandDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void summary_of_a_resumed_run_does_not_deny_its_changes() throws Exception {
+        master(BILLS, ORDERS);
+        master(BILLS, ORDERS);
+        SimulatedMaster added = master();
+        added.reaction = topic -> topic.write() == 0 ? Reaction.ACCEPT : Reaction.REJECT;
+        Result failed = repair("broker_without_topics");
+        added.reaction = _ -> Reaction.ACCEPT;
+
+        Result resumed = complete(failed);
+
+        assertThat(resumed.exitCode()).as(resumed.toString()).isZero();
+        assertThat(resumed.err()).contains("change 2 topics (bills, orders)").doesNotContain("No change");
+    }
+
+    @Test
     void half_added_queues_open_only_if_that_repair_is_selected() throws Exception {
         master(BILLS, ORDERS);
         SimulatedMaster added = master(halfAdded(ORDERS));
