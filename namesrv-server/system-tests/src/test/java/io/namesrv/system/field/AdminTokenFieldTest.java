@@ -42,13 +42,7 @@ final class AdminTokenFieldTest {
                 assertThat(statusWith("previous", port)).isEqualTo(200);
                 Files.copy(root.resolve("admin.token"), machine.resolve("admin.token"));
 
-                run(
-                        blocks.getLast()
-                                .replace("sudo ", "")
-                                .replace("-g namesrv", "-g $(id -g)")
-                                .replace("/etc/namesrv/namesrv.properties", "namesrv/settings.properties")
-                                .replace("/etc/namesrv/", "namesrv/"),
-                        machine);
+                run(withLocalPaths(blocks.getLast()), machine);
 
                 assertThat(statusWith("previous", port)).isEqualTo(401);
                 assertThat(statusWith(token, port)).isEqualTo(200);
@@ -57,7 +51,33 @@ final class AdminTokenFieldTest {
         }
     }
 
-    private static void run(String script, Path directory) throws InterruptedException {
+    @Test
+    void commands_fail_if_the_server_reads_another_file(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path machine)
+            throws Exception {
+        List<String> blocks = ManualCommands.fencedBlocks("security.md", "Replace the admin token");
+        run(blocks.getFirst(), machine);
+        Path file = Files.writeString(machine.resolve("other.token"), "previous\n");
+        Map<String, String> settings =
+                Map.of("adminPort", Integer.toString(FreePorts.forServer()), "adminTokenFile", file.toString());
+
+        try (Processes processes = new Processes()) {
+            processes.add(NamesrvProcess.start(machine, 0, settings));
+
+            assertThat(run("(" + withLocalPaths(blocks.getLast()) + ") || echo failed", machine))
+                    .contains("the server has rejected the token from NAMESRV_ADMIN_TOKEN")
+                    .endsWith("failed\n");
+            assertThat(machine.resolve("admin.token")).exists();
+        }
+    }
+
+    private static String withLocalPaths(String script) {
+        return script.replace("sudo ", "")
+                .replace("-g namesrv", "-g $(id -g)")
+                .replace("/etc/namesrv/namesrv.properties", "namesrv/settings.properties")
+                .replace("/etc/namesrv/", "namesrv/");
+    }
+
+    private static String run(String script, Path directory) throws InterruptedException {
         Map<String, String> environment = Map.of(
                 "PATH",
                 BuildPaths.home().resolve("bin") + ":" + System.getenv("PATH"),
@@ -67,6 +87,7 @@ final class AdminTokenFieldTest {
             assertThat(shell.awaitExit(Duration.ofMinutes(1)))
                     .as("%s%n%s", script, shell.output())
                     .isZero();
+            return shell.output();
         }
     }
 
