@@ -129,11 +129,11 @@ final class TopicRepairsFieldTest {
                         .replace(" 4", " 2")
                         .replace(" 8", " 4"))
                 .toList();
-        run(reduction.get(0));
+        assertThat(run(reduction.get(0) + "sleep 60")).contains("success");
         assertThat(run("mqnamesrv doctor --commands uneven_queues 2>/dev/null")).doesNotContain("\nmqadmin");
         assertThat(run(reduction.get(1))).containsPattern(REPAIRED + " +broker-b +3 +(\\d+) +\\1 +0 ");
         run(reduction.get(2));
-        assertThat(run("mqnamesrv route " + REPAIRED)).containsPattern("broker-b +2 +2 +RW");
+        assertThat(run(reduction.get(3))).containsPattern("broker-b +2 +2 +RW");
         assertNothingIsSkipped(clients);
     }
 
