@@ -118,7 +118,9 @@ final class TopicRepairsFieldTest {
         String repair = addition.getFirst().replace("broker-c", b.name()).strip();
         assertThat(run("echo y | script -qec '" + repair + "' /dev/null"))
                 .contains("Apply these changes?", "1 of 1 change arrived in the routes");
-        assertThat(run(addition.getLast().replace("broker-c", b.name()))).contains(REPAIRED);
+        assertThat(run(addition.getLast().replace("broker-c", b.name()).replace("orders", REPAIRED)))
+                .contains(REPAIRED)
+                .containsPattern("broker-b +4 +4 +RW");
         clients.awaitQueues(PRODUCER, 2 * QUEUES);
         assertNothingIsSkipped(clients);
 
