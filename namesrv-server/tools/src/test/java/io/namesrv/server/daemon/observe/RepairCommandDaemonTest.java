@@ -126,7 +126,7 @@ class RepairCommandDaemonTest extends ProblemsFixture {
         assertThat(stable(result.err())).startsWith("""
                         b2 (PEER): create 2 topics (bills, orders)
                         New queues open for reading first, and for writing after 120 seconds.
-                        warning: Create the topics on the broker. Keep all consumers running until the queues are open for writing.
+                        warning: More queues change the queue of a message key, so silence topics that need a strict order. Keep all consumers running until the queues are open for writing.
                         """).contains("120 s left\n", "\n10 s left\n");
         assertThat(cli.pauses().stream().reduce(Duration.ZERO, Duration::plus)).hasMinutes(2);
         assertThat(added.store).isEqualTo(old.store);

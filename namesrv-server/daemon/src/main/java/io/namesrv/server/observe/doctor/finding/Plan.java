@@ -1,5 +1,6 @@
 package io.namesrv.server.observe.doctor.finding;
 
+import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Script.Position;
 import java.util.ArrayList;
@@ -30,6 +31,15 @@ public record Plan(
     /** This many changes or omissions stay below the size of a response that {@code mqnamesrv} accepts. */
     private static final int PAGE_SIZE = 4000;
 
+    /** The usual advice of these checks asks for the changes that the plan itself makes. */
+    private static final Set<String> SPREADING_CHECKS = Set.of(
+            CheckName.TOPIC_ON_ONE_BROKER.label(),
+            CheckName.BROKER_WITHOUT_TOPICS.label(),
+            CheckName.UNEVEN_QUEUES.label());
+
+    private static final String SPREADING_WARNING =
+            "More queues change the queue of a message key, so silence topics that need a strict order.";
+
     /**
      * The part of a check that a plan covers.
      *
@@ -57,7 +67,7 @@ public record Plan(
      * @param check has the complete findings from that position on
      */
     public static Plan of(CheckResult check, Scope scope, Position start, boolean tls) {
-        Builder page = new Builder(scope);
+        Builder page = new Builder(scope, SPREADING_CHECKS.contains(check.name()));
         check.skippedPhrase().map(Script::describeSkipped).ifPresent(page.omissions::add);
         for (Finding finding : check.findings()) {
             Optional<Position> next = scope.includes(finding)
@@ -72,14 +82,16 @@ public record Plan(
 
     private static final class Builder {
         private final Scope scope;
+        private final boolean spreadsTopics;
         private final List<TopicChange> changes = new ArrayList<>();
         private final Set<Phrase> warnings = new LinkedHashSet<>();
         private final Set<Phrase> omissions = new LinkedHashSet<>();
         private final Set<String> otherCommands = new LinkedHashSet<>();
         private final List<String> unconfirmed = new ArrayList<>();
 
-        Builder(Scope scope) {
+        Builder(Scope scope, boolean spreadsTopics) {
             this.scope = scope;
+            this.spreadsTopics = spreadsTopics;
         }
 
         /** Adds the omissions and changes of a finding. Returns the position of the first one that does not fit. */
@@ -102,7 +114,11 @@ public record Plan(
                 repair.commands().stream().limit(Findings.LIMIT).forEach(otherCommands::add);
             }
             warnings.addAll(repair.firstSteps());
-            warnings.add(Phrase.ofAdvice(repair.advice()));
+            if (!spreadsTopics || !repair.name().equals(Repair.USUAL)) {
+                warnings.add(Phrase.ofAdvice(repair.advice()));
+            } else if (!selected.isEmpty()) {
+                warnings.add(Phrase.ofAdvice(SPREADING_WARNING + Advice.warningsFor(selected)));
+            }
             for (int index = start; index < missing.size() + selected.size(); index++) {
                 if (isFull()) {
                     return Optional.of(new Position(finding.id(), index));
