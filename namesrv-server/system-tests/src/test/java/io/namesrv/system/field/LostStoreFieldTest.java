@@ -162,7 +162,8 @@ final class LostStoreFieldTest {
         clients.start(PRODUCER, "-DoutlastFailures=true");
         consume(ACTIVE);
         String readUntil = localTime();
-        // The producer must reach the empty master first, which otherwise depends on the retry intervals of both clients.
+        // The producer must reach the empty master first, which otherwise depends on the retry intervals of both
+        // clients.
         clients.process(ACTIVE).pause();
         masterProcess.kill();
         FileOperations.deleteTree(storeOf(master));
@@ -175,8 +176,8 @@ final class LostStoreFieldTest {
         long earlier = clients.messages(ACTIVE).count();
         clients.process(ACTIVE).resume();
         await().atMost(REPLICATION_LIMIT)
-                .untilAsserted(() -> assertThat(shell.run("mqnamesrv status || true", Map.of()))
-                        .contains("master_lacks_topics"));
+                .untilAsserted(() -> assertThat(shell.run("mqnamesrv repair master_lacks_topics || true", Map.of()))
+                        .contains("read queues from 4 to 8"));
         restoreTopics();
         assertThat(clients.messages(ACTIVE).skip(earlier))
                 .as("messages before the reset")

@@ -7,15 +7,18 @@ import io.namesrv.server.json.TruncatedNames;
 import io.namesrv.server.observe.doctor.finding.CommandList;
 import io.namesrv.server.observe.doctor.finding.Plan;
 import io.namesrv.server.observe.doctor.finding.TopicChange;
+import io.namesrv.server.observe.doctor.finding.TopicChange.Settings;
 import io.namesrv.server.process.ShellQuoting;
 import io.namesrv.server.protocol.NameEscapes;
 import io.namesrv.server.repair.ChangeResult;
 import io.namesrv.server.repair.ChangeResult.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,8 +31,7 @@ public record RepairPrinter(Terminal terminal, String host, boolean json) {
     private static final int NAMES_MAX = 5;
 
     /** @param result {@code done}, {@code failed}, {@code skipped} or {@code interrupted} */
-    private record Item(
-            String topic, String group, TopicChange.Settings target, String result, Optional<String> reason) {}
+    private record Item(String topic, String group, Settings target, String result, Optional<String> reason) {}
 
     /** @param next the command that completes the work, if any remains */
     private record Report(
@@ -37,16 +39,19 @@ public record RepairPrinter(Terminal terminal, String host, boolean json) {
 
     private record Cause(String group, String result, Optional<String> reason) {}
 
+    /** The text before and after the topics in a line of the summary. */
+    private record Action(String start, String details) {}
+
     /** Prints what the plan changes, its warnings, and what it omits. */
     public void printSummary(Plan plan, List<String> checks) {
-        Map<String, List<TopicChange>> byAction = plan.items().stream()
+        Map<Action, List<TopicChange>> byAction = plan.items().stream()
                 .collect(Collectors.groupingBy(
-                        change -> change.group() + " (" + change.master() + "): "
-                                + (change.before().isEmpty() ? "create " : "change "),
-                        TreeMap::new,
+                        RepairPrinter::actionOf,
+                        () -> new TreeMap<>(Comparator.comparing(Action::start).thenComparing(Action::details)),
                         Collectors.toList()));
         List<String> lines = new ArrayList<>();
-        byAction.forEach((action, changes) -> lines.add(action + name(changes, TopicChange::topic)));
+        byAction.forEach(
+                (action, changes) -> lines.add(action.start() + name(changes, TopicChange::topic) + action.details()));
         printFirst(lines, terminal::error);
         if (plan.items().stream().anyMatch(change -> change.firstStep().isPresent())) {
             terminal.error("New queues open for reading first, and for writing after " + CommandList.WAIT_SECONDS
@@ -70,6 +75,33 @@ public record RepairPrinter(Terminal terminal, String host, boolean json) {
             CommandList.shorten(plan.otherCommands(), NAMES_MAX)
                     .forEach(command -> terminal.errorRaw(
                             "    " + TerminalText.escapeJson(ProblemPrinter.addressed(command, host))));
+        }
+    }
+
+    private static Action actionOf(TopicChange change) {
+        String master = change.group() + " (" + change.master() + "): ";
+        return change.before()
+                .map(before -> new Action(master + "change ", differences(before, change.target())))
+                .orElseGet(() -> new Action(master + "create ", ""));
+    }
+
+    private static String differences(Settings before, Settings target) {
+        StringJoiner text = new StringJoiner(", ", ": ", "").setEmptyValue("");
+        addDifference(text, "read queues", before.readQueueNums(), target.readQueueNums());
+        addDifference(text, "write queues", before.writeQueueNums(), target.writeQueueNums());
+        addDifference(text, "permission", before.perm(), target.perm());
+        // A repair sets flags and attributes, but never removes them.
+        addDifference(text, "topicSysFlag", before.topicSysFlag(), before.topicSysFlag() | target.topicSysFlag());
+        if (target.order() && !before.order()) {
+            text.add("set the order flag");
+        }
+        target.attributesBeyond(before.attributes()).forEach((key, value) -> text.add("set " + key + "=" + value));
+        return text.toString();
+    }
+
+    private static void addDifference(StringJoiner text, String setting, int before, int target) {
+        if (before != target) {
+            text.add(setting + " from " + before + " to " + target);
         }
     }
 

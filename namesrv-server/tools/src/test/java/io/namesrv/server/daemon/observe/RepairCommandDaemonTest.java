@@ -165,6 +165,31 @@ class RepairCommandDaemonTest extends ProblemsFixture {
     }
 
     @Test
+    void summary_says_what_changes_in_each_topic() throws Exception {
+        Topic audit = new Topic("audit");
+        master(ORDERS.queues(8), BILLS.queues(8), audit.queues(16));
+        master(ORDERS, BILLS, audit);
+
+        assertThat(stable(run(cli(), "repair uneven_queues").err())).startsWith("""
+                b2 (PEER): change 1 topic (audit): read queues from 4 to 16, write queues from 4 to 16
+                b2 (PEER): change 2 topics (bills, orders): read queues from 4 to 8, write queues from 4 to 8
+                """);
+    }
+
+    @Test
+    void summary_names_the_attribute_that_a_topic_gets_back() throws Exception {
+        SimulatedMaster lost = master(BILLS);
+        master(BILLS);
+        lost.stop();
+        lost.startEmpty();
+        lost.store.put("bills", new Topic("bills"));
+        passTime();
+
+        assertThat(stable(run(cli(), "repair master_lacks_topics").err()))
+                .startsWith("b1 (PEER): change 1 topic (bills): set message.type=DELAY\n");
+    }
+
+    @Test
     void summary_counts_all_pages_of_a_plan() throws Exception {
         master(IntStream.range(0, 4100).mapToObj(i -> new Topic("t" + i)).toArray(Topic[]::new));
         master();
@@ -466,7 +491,9 @@ class RepairCommandDaemonTest extends ProblemsFixture {
         Result resumed = complete(failed);
 
         assertThat(resumed.exitCode()).as(resumed.toString()).isZero();
-        assertThat(resumed.err()).contains("change 2 topics (bills, orders)").doesNotContain("No change");
+        assertThat(resumed.err())
+                .contains("change 2 topics (bills, orders): write queues from 0 to 4, permission from 4 to 6\n")
+                .doesNotContain("No change");
     }
 
     @Test
