@@ -125,7 +125,7 @@ record OptionalChanges(TopicCommands commands, boolean opensQueues) {
     private Optional<Phrase> obstacleOf(List<TopicQueueEntry> entries, Predicate<String> scope) {
         List<String> halfOpen = halfOpenGroups(entries);
         if (!halfOpen.isEmpty() && halfOpen.stream().noneMatch(scope)) {
-            return Optional.of(Phrase.of("queues on {} are open only for reading", Phrase.join(halfOpen)));
+            return Optional.of(Phrase.of("some queues on {} are open only for reading", Phrase.join(halfOpen)));
         }
         return entries.stream()
                 .flatMap(entry -> obstacleOf(entry).stream())

@@ -77,7 +77,7 @@ final class QueueChecks {
     static Phrase withHalfOpen(Phrase cause, List<String> groups) {
         return groups.isEmpty()
                 ? cause
-                : Phrase.of("{} Queues on {} are open only for reading.", cause, Phrase.join(groups));
+                : Phrase.of("{} Some queues on {} are open only for reading.", cause, Phrase.join(groups));
     }
 
     private static boolean isHalfAdded(ClusterBalance cluster, TopicQueueEntry entry) {

@@ -69,13 +69,13 @@ export const CHINESE_DIAGNOSES = {
     '部分命令是注释，因为其队列可能正在增加，也可能正在移除。如需开放写入，请选择 --repair open_queues。',
   'These topics had no queues left on this group, as at the end of a move. Run mqnamesrv dismiss --topics with the name of the group on each name server.':
     '这些主题在该组上已经没有队列，迁移结束时即是如此。请在每个节点上执行 mqnamesrv dismiss --topics 并给出组名。',
-  '{} Queues on {} are open only for reading.': '{0}{1} 上有队列只开放读取。',
+  '{} Some queues on {} are open only for reading.': '{0}{1} 上有队列只开放读取。',
   'The groups of {} have different numbers of queues.': '{0} 在各 Broker 组上的队列数不同。',
   'No command for {}: {}. See docs/operate.md#add-queues-to-a-topic.':
     '没有针对 {0} 的命令：{1}。请参阅 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'No change for {}. {}': '没有针对 {0} 的变更。{1}',
   'it has a message type, and the master of {} is not known to be 5.x': '它有消息类型，而 {0} 的 Master 不能确定是 5.x',
-  'queues on {} are open only for reading': '{0} 上有队列只开放读取',
+  'some queues on {} are open only for reading': '{0} 上有队列只开放读取',
   'its groups have not registered the same message type': '它的各 Broker 组注册的消息类型不一致',
   'this name server does not know its present settings on {}': '本节点不知道它在 {0} 上的当前配置',
   'it has {} on {}': '它在 {1} 上有属性 {0}',

@@ -125,7 +125,7 @@ class TwoStepRepairsDaemonTest extends ProblemsFixture {
 
         assertThat(problems())
                 .containsExactly(
-                        "topic_on_one_broker: orders is only on b1, although cluster c1 has more broker groups. Queues on b2 are open only for reading.",
+                        "topic_on_one_broker: orders is only on b1, although cluster c1 has more broker groups. Some queues on b2 are open only for reading.",
                         "# " + update("orders", "-r 4 -w 4 -p 6", 2));
 
         daemon.register(with(2, ORDERS).counter(2));
