@@ -105,9 +105,14 @@ record OptionalChanges(TopicCommands commands, boolean opensQueues) {
     }
 
     private Repair change(String topic, List<TopicQueueEntry> entries, String group, Supplier<Repair> repair) {
-        return accepts(group, entries)
-                ? repair.get()
-                : omit(topic, Phrase.of("it has a message type, and the master of {} is not known to be 5.x", group));
+        if (accepts(group, entries)) {
+            return repair.get();
+        }
+        return omit(
+                topic,
+                commands.types().releases().ignoresAttributes(group)
+                        ? Phrase.of("it has a message type, and the master of {} is older than 5.x", group)
+                        : Phrase.of("it has a message type, and the master of {} is not known to be 5.x", group));
     }
 
     /** Returns whether the master of a group can store the type of an ordinary topic. */

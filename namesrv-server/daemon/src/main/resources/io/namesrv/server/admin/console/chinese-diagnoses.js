@@ -74,6 +74,7 @@ export const CHINESE_DIAGNOSES = {
   'No command for {}: {}. See docs/operate.md#add-queues-to-a-topic.':
     '没有针对 {0} 的命令：{1}。请参阅 docs/zh-CN/operate.md 中的“为主题增加队列”。',
   'No change for {}. {}': '没有针对 {0} 的变更。{1}',
+  'it has a message type, and the master of {} is older than 5.x': '它有消息类型，而 {0} 的 Master 版本低于 5.x',
   'it has a message type, and the master of {} is not known to be 5.x': '它有消息类型，而 {0} 的 Master 不能确定是 5.x',
   'some queues on {} are open only for reading': '{0} 上有队列只开放读取',
   'its groups have not registered the same message type': '它的各 Broker 组注册的消息类型不一致',

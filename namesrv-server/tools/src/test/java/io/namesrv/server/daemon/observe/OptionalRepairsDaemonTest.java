@@ -86,7 +86,7 @@ class OptionalRepairsDaemonTest extends ProblemsFixture {
 
         assertThat(script("topic_on_one_broker").commands()).isEmpty();
         assertThat(script("broker_without_topics").comments())
-                .contains("it has a message type, and the master of b2 is not known to be 5.x" + RECIPE);
+                .contains("it has a message type, and the master of b2 is older than 5.x" + RECIPE);
 
         daemon.register(with(3));
         assertThat(newTopicsByMaster()).isEqualTo(Map.of(broker(3).addr(), 1L));
