@@ -82,7 +82,7 @@ record OptionalChanges(TopicCommands commands, boolean opensQueues) {
                 opening.hasCommands()
                         ? all.startingWith(
                                 Phrase.of(
-                                        "Some commands are comments, because their queues can be half added or half removed. To open them for writing, select --repair open_queues."))
+                                        "Some commands are comments, because their queues can be half added or half removed. If a repair is running, let it finish. To open them for writing, select --repair open_queues."))
                         : all);
     }
 

@@ -63,10 +63,10 @@ export const CHINESE_DIAGNOSES = {
   'Keep all consumers running until the queues are open for writing.': '在队列开放写入之前，请保持所有消费者运行。',
   'Topics whose sends already fail do not wait for their consumers.': '发送已经失败的主题不会等待其消费者。',
   'Producers or consumers use the groups of the topic unevenly.': '生产者或消费者对该主题各 Broker 组的使用不均衡。',
-  'Queues that are open only for reading can be half added or half removed. If you are removing them, finish as in docs/operate.md#reduce-the-queues-of-a-topic. To open them for writing, select --repair open_queues.':
-    '只开放读取的队列可能正在增加，也可能正在移除。如果正在移除，请按 docs/zh-CN/operate.md 中的“减少主题的队列”完成。如需开放写入，请选择 --repair open_queues。',
-  'Some commands are comments, because their queues can be half added or half removed. To open them for writing, select --repair open_queues.':
-    '部分命令是注释，因为其队列可能正在增加，也可能正在移除。如需开放写入，请选择 --repair open_queues。',
+  'Queues that are open only for reading can be half added or half removed. If a repair is running, let it finish. If you are removing them, finish as in docs/operate.md#reduce-the-queues-of-a-topic. To open them for writing, select --repair open_queues.':
+    '只开放读取的队列可能正在增加，也可能正在移除。如果有修复正在执行，请等它完成。如果正在移除，请按 docs/zh-CN/operate.md 中的“减少主题的队列”完成。如需开放写入，请选择 --repair open_queues。',
+  'Some commands are comments, because their queues can be half added or half removed. If a repair is running, let it finish. To open them for writing, select --repair open_queues.':
+    '部分命令是注释，因为其队列可能正在增加，也可能正在移除。如果有修复正在执行，请等它完成。如需开放写入，请选择 --repair open_queues。',
   'These topics had no queues left on this group, as at the end of a move. Run mqnamesrv dismiss --topics with the name of the group on each name server.':
     '这些主题在该组上已经没有队列，迁移结束时即是如此。请在每个节点上执行 mqnamesrv dismiss --topics 并给出组名。',
   '{} Some queues on {} are open only for reading.': '{0}{1} 上有队列只开放读取。',

@@ -109,6 +109,7 @@ class OptionalRepairsDaemonTest extends ProblemsFixture {
                 .containsEntry("affected", List.of("b2"))
                 .containsEntry("repair", "half_open_queues")
                 .containsEntry("changesTopics", false);
+        assertThat(finding(check).getString("advice")).contains("If a repair is running, let it finish.");
         assertThat(script(check + " --repair open_queues").commands())
                 .map(this::stable)
                 .containsExactly(
@@ -124,7 +125,8 @@ class OptionalRepairsDaemonTest extends ProblemsFixture {
                 .filteredOn(line -> line.startsWith("mqadmin "))
                 .hasSize(2)
                 .allMatch(line -> line.contains(" -t bills "));
-        assertThat(script("broker_without_topics").comments()).contains("select --repair open_queues");
+        assertThat(script("broker_without_topics").comments())
+                .contains("If a repair is running, let it finish.", "select --repair open_queues");
         assertThat(script("broker_without_topics --repair open_queues").commands())
                 .filteredOn(line -> line.startsWith("mqadmin "))
                 .singleElement()

@@ -49,7 +49,7 @@ public enum Advice implements Labeled {
             "These topics had no queues left on this group, as at the end of a move. Run mqnamesrv dismiss --topics with the name of the group on each name server."),
     OPEN_QUEUES("Open the queues for writing, unless somebody is removing them."),
     HALF_OPEN_QUEUES(
-            "Queues that are open only for reading can be half added or half removed. If you are removing them, finish as in docs/operate.md#reduce-the-queues-of-a-topic. To open them for writing, select --repair open_queues."),
+            "Queues that are open only for reading can be half added or half removed. If a repair is running, let it finish. If you are removing them, finish as in docs/operate.md#reduce-the-queues-of-a-topic. To open them for writing, select --repair open_queues."),
     STOP_CLIENTS_OR_CREATE(Advice.STOP_OR_CREATE),
     STOP_CLIENTS_OR_CREATE_READ_ONLY(Advice.STOP_OR_CREATE
             + " The topic was read-only, but its broker may have declared it writable, so check -p."),
