@@ -200,7 +200,7 @@ public final class InspectionEndpoints {
         if (states.awaitsUnknownBrokers()) {
             return Optional.of(
                     Phrase.of(
-                            "This name server has started without a snapshot, and may not know all brokers yet. Repeat this query in a minute."));
+                            "This name server has restored no brokers at its start, and may not know all brokers yet. Repeat this query in a minute."));
         }
         List<String> awaited = List.copyOf(states.awaitedBrokers());
         if (awaited.isEmpty()) {

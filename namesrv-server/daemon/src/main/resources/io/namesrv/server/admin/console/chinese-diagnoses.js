@@ -554,8 +554,8 @@ export const CHINESE_DIAGNOSES = {
     '本节点刚刚启动，正在等待 {1} 注册，最多再等 {0} 秒。',
   'This result rests on restored routes: this name server has not heard the master of {} since its start.':
     '此结果基于恢复的路由：本节点自启动以来尚未收到 {0} 的 Master 的心跳。',
-  'This name server has started without a snapshot, and may not know all brokers yet. Repeat this query in a minute.':
-    '本节点启动时没有快照，可能还不知道所有 Broker。请在一分钟后重新查询。',
+  'This name server has restored no brokers at its start, and may not know all brokers yet. Repeat this query in a minute.':
+    '本节点启动时没有恢复任何 Broker，可能还不知道所有 Broker。请在一分钟后重新查询。',
   'A broker counts as a replacement only when it has registered here. Not yet registered: {}.':
     'Broker 在本节点注册之后才会被视为替代者。尚未注册：{0}。',
   'This result rests on restored routes. A broker counts as a replacement only when it has registered here. Not yet registered: {}.':

@@ -115,7 +115,7 @@ final class WaitingCommandsDaemonTest extends ProblemsFixture {
         daemon.register(broker(1, "orders", "bills"), broker(2, "orders"));
 
         assertThat(impact("b1").out().replaceAll("\\s+", " "))
-                .contains("at most 1 topic would have no writable queue", "has started without a snapshot");
+                .contains("at most 1 topic would have no writable queue", "has restored no brokers at its start");
         assertThat(impact("b2").exitCode()).isZero();
         for (String member : List.of("b2/0", broker(2).addr())) {
             assertThat(impact(member).exitCode()).as("b2 can have a slave").isOne();
@@ -130,7 +130,7 @@ final class WaitingCommandsDaemonTest extends ProblemsFixture {
         scanAfter(65_000);
         daemon.register(broker(1, "orders", "bills"), broker(2, "orders"));
         assertThat(impact("b2/0").exitCode()).isZero();
-        assertThat(impact("b1").out()).contains("\n  1 topic would have").doesNotContain("has started");
+        assertThat(impact("b1").out()).contains("\n  1 topic would have").doesNotContain("has restored");
     }
 
     @Test
