@@ -1,7 +1,9 @@
 package io.namesrv.server.repair;
 
 import io.namesrv.server.config.CheckName;
+import io.namesrv.server.json.Phrase;
 import io.namesrv.server.json.RecordJson;
+import io.namesrv.server.observe.doctor.finding.Advice;
 import io.namesrv.server.observe.doctor.finding.Plan;
 import io.namesrv.server.observe.doctor.finding.TopicChange;
 import java.io.BufferedReader;
@@ -53,9 +55,13 @@ public record RepairJob(Selection selection, List<TopicChange> unfinished) {
         List<TopicChange> further = present.items().stream()
                 .filter(change -> oneGroup ? !topics.contains(change.topic()) : !places.contains(change.place()))
                 .toList();
+        List<Phrase> warnings = new ArrayList<>(further.isEmpty() ? List.of() : present.warnings());
+        if (further.stream().allMatch(change -> change.firstStep().isEmpty())) {
+            warnings.add(Phrase.ofAdvice(Advice.KEEP_CONSUMERS));
+        }
         return new Plan(
                 Stream.concat(further.stream(), unfinished.stream()).toList(),
-                further.isEmpty() ? List.of() : present.warnings(),
+                warnings,
                 present.omissions().stream()
                         .filter(omission -> omission.literals().noneMatch(topics::contains))
                         // An omission names its subject first, and the finding of a group names no topics.

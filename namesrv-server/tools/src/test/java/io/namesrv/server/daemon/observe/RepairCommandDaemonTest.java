@@ -1,5 +1,6 @@
 package io.namesrv.server.daemon.observe;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alibaba.fastjson2.JSON;
@@ -9,6 +10,7 @@ import io.namesrv.remoting.protocol.RequestCode;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.cli.CliInvocation.Result;
 import io.namesrv.server.daemon.observe.SimulatedMaster.Reaction;
+import io.namesrv.server.support.Checkout;
 import io.namesrv.server.support.ProblemsFixture;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker.Topic;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code mqnamesrv repair} with simulated masters. {@code RepairFieldTest} uses real ones. */
 class RepairCommandDaemonTest extends ProblemsFixture {
@@ -480,7 +483,7 @@ class RepairCommandDaemonTest extends ProblemsFixture {
     }
 
     @Test
-    void summary_of_a_resumed_run_does_not_deny_its_changes() throws Exception {
+    void summary_of_a_resumed_run_has_its_changes_and_their_warning() throws Exception {
         master(BILLS, ORDERS);
         master(BILLS, ORDERS);
         SimulatedMaster added = master();
@@ -493,6 +496,7 @@ class RepairCommandDaemonTest extends ProblemsFixture {
         assertThat(resumed.exitCode()).as(resumed.toString()).isZero();
         assertThat(resumed.err())
                 .contains("change 2 topics (bills, orders): write queues from 0 to 4, permission from 4 to 6\n")
+                .containsOnlyOnce("Keep all consumers running")
                 .doesNotContain("No change");
     }
 
@@ -505,6 +509,25 @@ class RepairCommandDaemonTest extends ProblemsFixture {
         assertThat(added.store).isEqualTo(Map.of("bills", BILLS, "orders", halfAdded(ORDERS)));
 
         assertThat(repair("topic_on_one_broker --repair open_queues").err()).contains("120 s left");
+        assertThat(added.store).isEqualTo(Map.of("bills", BILLS, "orders", ORDERS));
+    }
+
+    /** The finding {@code broker_without_topics} ends with the first step if the cluster had only one group. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void command_of_the_manual_opens_the_queues_of_a_run_whose_file_is_lost(int earlierGroups) throws Exception {
+        for (int i = 0; i < earlierGroups; i++) {
+            master(BILLS, ORDERS);
+        }
+        SimulatedMaster added = master(halfAdded(BILLS), halfAdded(ORDERS));
+        String arguments = "topic_on_one_broker broker_without_topics uneven_queues --repair open_queues";
+        assertThat(Checkout.root().resolve("docs/commands.md"))
+                .content(UTF_8)
+                .contains("mqnamesrv repair " + arguments);
+
+        Result result = repair(arguments);
+
+        assertThat(result.exitCode()).as(result.toString()).isZero();
         assertThat(added.store).isEqualTo(Map.of("bills", BILLS, "orders", ORDERS));
     }
 
