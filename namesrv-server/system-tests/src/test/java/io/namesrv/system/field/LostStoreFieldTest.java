@@ -309,6 +309,10 @@ final class LostStoreFieldTest {
     }
 
     private void restoreTopics() throws Exception {
+        String status = ManualCommands.instruction("operate.md", "4. Restore the topics", "Repeat `(.*?)` until");
+        await().atMost(REPLICATION_LIMIT)
+                .pollInterval(Duration.ofSeconds(5))
+                .untilAsserted(() -> assertThat(shell.run(status, Map.of())).doesNotContain("waits"));
         String repair =
                 ManualCommands.section("operate.md", "4. Restore the topics").strip();
         assertThat(shell.run(repair + " --yes", Map.of())).contains("arrived in the routes");
