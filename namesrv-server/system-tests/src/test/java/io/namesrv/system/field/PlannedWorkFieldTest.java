@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -235,9 +236,11 @@ final class PlannedWorkFieldTest {
         createTopic(queueCommands(0).get(1));
         assertPagesStay(0, Duration.ofMinutes(2)); // the wait of the recipe
         assertThat(servers.items("problems"))
-                .as("only the risks from before the recipe")
+                .as("only the risks from before the recipe, which end with its second step")
                 .extracting(problem -> problem.get("check") + " " + problem.get("object"))
-                .containsOnly("topic_on_one_broker " + CONTROL, "topic_on_one_broker " + GROWN);
+                .hasSameElementsAs(Stream.of(CONTROL, GROWN, MOVED, Clusters.TOPIC, "invoices")
+                        .map(topic -> "topic_on_one_broker " + topic)
+                        .toList());
         // A 5.x broker hides a missing offset while the first message is in the page cache, so check the offsets too.
         assertThat(root.resolve("broker-" + Clusters.CLUSTER + "-broker-a-0/store/config/consumerOffset.json"))
                 .content()
