@@ -61,6 +61,9 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
     /** The topics that a script has made read-only, after a warning that their permission is uncertain. */
     private final Set<String> doubted = ConcurrentHashMap.newKeySet();
 
+    /** The comments of the scripts that have run, without quotes. */
+    private final StringBuilder commentsOfRuns = new StringBuilder();
+
     private final List<DaemonConnection> clients = new ArrayList<>();
 
     /** The topics that an operator has begun to retire on any group. */
@@ -139,6 +142,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                     .values()
                     .forEach(topic -> assertThat(isRestored(topic, group)
                                     || doubted.contains(topic.name())
+                                    || wasOmittedAfterDeletion(topic.name(), group)
                                     || named.contains(topic.name())
                                     || (!group.master.running && named.contains(group.identity.name())))
                             .as(
@@ -150,6 +154,12 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
                     .as("after %s", history)
                     .noneMatch(topic -> topic.write() == 0 && !retired.contains(topic.name()));
         }
+    }
+
+    /** The finding of a deleted topic ends with its first group, so only that script can name a group that it omits. */
+    private boolean wasOmittedAfterDeletion(String topic, Group group) {
+        String omission = "No command for " + topic + " on " + group.identity.name() + ": the group is not in service.";
+        return deleted.contains(topic) && commentsOfRuns.toString().contains(omission);
     }
 
     private void createCluster(Random random) throws IOException {
@@ -282,6 +292,7 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
         if (lines.isEmpty()) {
             return false;
         }
+        commentsOfRuns.append(script.comments().replace("'", ""));
         assertThat(lines).filteredOn(line -> line.contains("sleep")).hasSizeLessThan(2);
         Set<String> working = topicsWithWorkingSends();
         if (lines.stream().allMatch(line -> line.contains("updateTopic") || line.contains("sleep"))
@@ -352,7 +363,14 @@ final class RepairScriptsPropertyTest extends ProblemsFixture {
             String printed = result.err().replaceFirst("(?s).*run: mqnamesrv ", "");
             result = waiting(cli(), () -> {}).run(printed.strip().split(" "));
         }
-        assertThat(result.exitCode()).as("%s after %s", result, history).isZero();
+        // A missing topic exists once one master has accepted it. The check can still have findings without commands.
+        boolean nothingRemains = !disturbances.isEmpty()
+                && check == CheckName.TOPIC_MISSING
+                && result.out().equals("nothing was changed\n")
+                && PrintedScript.of(cli(), check.label()).commands().isEmpty();
+        assertThat(result.exitCode() == 0 || nothingRemains)
+                .as("%s after %s", result, history)
+                .isTrue();
     }
 
     /** Lets the consumers find the queues when a run has waited for two minutes. */
