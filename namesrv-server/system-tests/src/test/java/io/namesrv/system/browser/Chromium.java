@@ -2,6 +2,7 @@ package io.namesrv.system.browser;
 
 import io.namesrv.system.support.Programs;
 import java.io.File;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.openqa.selenium.chrome.ChromeDriver;
@@ -65,6 +66,15 @@ final class Chromium implements AutoCloseable {
 
     @Override
     public void close() {
-        driver.quit();
+        // Debian starts the browser through a script, and the driver ends only that script.
+        List<ProcessHandle> browsers = ProcessHandle.current()
+                .descendants()
+                .filter(process -> process.info().command().orElse("").endsWith(BROWSER))
+                .toList();
+        try {
+            driver.quit();
+        } finally {
+            browsers.forEach(ProcessHandle::destroy);
+        }
     }
 }
