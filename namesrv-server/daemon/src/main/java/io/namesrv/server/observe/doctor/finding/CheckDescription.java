@@ -22,7 +22,9 @@ public record CheckDescription(Severity severity, String meaning, String advice,
         /** Its finding about a master repeats the summary of that master's outage. */
         REPEATS_OUTAGE,
         /** It cannot explain why a broker has failed, and many clusters always have its findings. */
-        UNRELATED_TO_OUTAGES
+        UNRELATED_TO_OUTAGES,
+        /** Its usual advice asks for the queues that its repair adds, so a plan warns of their effect instead. */
+        SPREADS_TOPICS
     }
 
     /** Returns whether the check with this label has a trait. A check of a later release has none. */
@@ -168,6 +170,7 @@ public record CheckDescription(Severity severity, String meaning, String advice,
                         "The topic fails with its broker. Automatically created topics often end up like this.",
                         "Create the topic on a second group. More queues change the queue of a message key, so "
                                 + "silence topics that need a strict order.",
+                        Trait.SPREADS_TOPICS,
                         Trait.SAMPLED,
                         Trait.UNRELATED_TO_OUTAGES);
             case BROKER_WITHOUT_TOPICS ->
@@ -175,6 +178,7 @@ public record CheckDescription(Severity severity, String meaning, String advice,
                         "The broker gets no messages of these topics. A new broker does not copy topics from the "
                                 + "other brokers.",
                         "Create the topics on the broker.",
+                        Trait.SPREADS_TOPICS,
                         Trait.SAMPLED,
                         Trait.UNRELATED_TO_OUTAGES);
             case UNEVEN_QUEUES ->
@@ -182,6 +186,7 @@ public record CheckDescription(Severity severity, String meaning, String advice,
                         "Producers or consumers use the groups of the topic unevenly.",
                         "Add queues to the smaller brokers; messages in removed queues cannot be read. More "
                                 + "queues change the queue of a message key.",
+                        Trait.SPREADS_TOPICS,
                         Trait.SAMPLED,
                         Trait.UNRELATED_TO_OUTAGES);
             case WRITE_PERM_WITHHELD ->

@@ -1,6 +1,5 @@
 package io.namesrv.server.observe.doctor.finding;
 
-import io.namesrv.server.config.CheckName;
 import io.namesrv.server.json.Phrase;
 import io.namesrv.server.observe.doctor.finding.Script.Position;
 import java.util.ArrayList;
@@ -30,12 +29,6 @@ public record Plan(
 
     /** This many changes or omissions stay below the size of a response that {@code mqnamesrv} accepts. */
     private static final int PAGE_SIZE = 4000;
-
-    /** The usual advice of these checks asks for the changes that the plan itself makes. */
-    private static final Set<String> SPREADING_CHECKS = Set.of(
-            CheckName.TOPIC_ON_ONE_BROKER.label(),
-            CheckName.BROKER_WITHOUT_TOPICS.label(),
-            CheckName.UNEVEN_QUEUES.label());
 
     private static final String SPREADING_WARNING =
             "More queues change the queue of a message key, so silence topics that need a strict order.";
@@ -67,7 +60,7 @@ public record Plan(
      * @param check has the complete findings from that position on
      */
     public static Plan of(CheckResult check, Scope scope, Position start, boolean tls) {
-        Builder page = new Builder(scope, SPREADING_CHECKS.contains(check.name()));
+        Builder page = new Builder(scope, CheckDescription.has(check.name(), CheckDescription.Trait.SPREADS_TOPICS));
         check.skippedPhrase().map(Script::describeSkipped).ifPresent(page.omissions::add);
         for (Finding finding : check.findings()) {
             Optional<Position> next = scope.includes(finding)
