@@ -112,10 +112,17 @@ final class AdminClient {
 
     private Response send(String method, String path, Duration readTimeout, Map<String, String> headers)
             throws CliException {
+        Optional<String> sent = authorization();
         Response response = receive(open(method, path, readTimeout, headers));
-        return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && reloadToken()
+        // Another thread can already have read the new token.
+        return response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
+                        && (reloadToken() || !sent.equals(authorization()))
                 ? receive(open(method, path, readTimeout, headers))
                 : response;
+    }
+
+    private Optional<String> authorization() {
+        return token.flatMap(CommandToken::header);
     }
 
     /** Reads the token again after the server has rejected it. Returns whether there is another one to try. */
@@ -278,8 +285,7 @@ final class AdminClient {
             connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
             connection.setReadTimeout((int) readTimeout.toMillis());
             connection.setInstanceFollowRedirects(false);
-            token.flatMap(CommandToken::header)
-                    .ifPresent(header -> connection.setRequestProperty("Authorization", header));
+            authorization().ifPresent(header -> connection.setRequestProperty("Authorization", header));
             // Do not reuse connections: the server could have stopped after the previous request.
             connection.setRequestProperty("Connection", "close");
             commonHeaders.forEach(connection::setRequestProperty);
