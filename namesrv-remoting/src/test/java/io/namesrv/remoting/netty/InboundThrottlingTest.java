@@ -124,6 +124,7 @@ class InboundThrottlingTest {
     @MostlyWaits
     void peer_that_gives_up_waiting_closes_for_overload() throws IOException {
         start();
+        server.reportOverload();
         congest();
         SocketClient waiting = sending(frame(ECHO, 500_000));
         await().until(() -> throttled.contains("2 registrationInFlightMax"));

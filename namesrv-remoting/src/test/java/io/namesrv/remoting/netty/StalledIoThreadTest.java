@@ -31,6 +31,7 @@ class StalledIoThreadTest {
         };
         try (TestServer server =
                 new TestServer(TestOptions.with(options -> options.selectorThreads = 1), blocker, outcome -> {})) {
+            server.reportOverload();
             List<SocketClient> clients = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 clients.add(server.connect());

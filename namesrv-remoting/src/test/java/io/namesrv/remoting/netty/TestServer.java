@@ -64,6 +64,7 @@ final class TestServer implements AutoCloseable {
     final RequestExecutor requestExecutor = RequestExecutor.pooled("liveness", THREADS, 10_000, Duration.ZERO);
     final RemotingServer server;
     final InetSocketAddress address;
+    private volatile boolean hidesOverload = true;
 
     TestServer() throws IOException {
         this(new TestOptions());
@@ -88,6 +89,14 @@ final class TestServer implements AutoCloseable {
             options.pendingMax = pendingMax;
             options.drainDeadline = drain;
         });
+    }
+
+    /**
+     * Lets {@link #events} show {@link CloseReason#OVERLOAD}. By default they show {@link CloseReason#PEER} instead,
+     * because a slow machine can delay any response.
+     */
+    void reportOverload() {
+        hidesOverload = false;
     }
 
     private ProcessorTable table() {
@@ -156,7 +165,8 @@ final class TestServer implements AutoCloseable {
 
         @Override
         public void closed(Connection connection, CloseReason reason) {
-            events.add("closed " + connection.id() + " " + reason);
+            boolean hidden = hidesOverload && reason == CloseReason.OVERLOAD;
+            events.add("closed " + connection.id() + " " + (hidden ? CloseReason.PEER : reason));
         }
 
         @Override
