@@ -34,6 +34,7 @@ import io.namesrv.server.route.incident.Dismissals;
 import io.namesrv.server.route.incident.LostBrokers;
 import io.namesrv.server.route.incident.RemovalHistory;
 import io.namesrv.server.route.snapshot.RouteSnapshotManager;
+import io.namesrv.server.wiring.RequestExecutors;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
@@ -176,6 +177,15 @@ public record ServerInternals(NamesrvController controller) {
         Stream<ConnectionListener> wrapped =
                 previous.stream().map(ConnectionListener.class::cast).map(wrapper);
         listeners.set(connections, Stream.concat(wrapped, Stream.of(last)).toList());
+    }
+
+    /** Lets queries wait in their queues for any time. Must be called before the server starts. */
+    public void removeQueueTimeLimits() throws ReflectiveOperationException {
+        RequestExecutors executors = controller.context.executors();
+        Field limit = RequestExecutor.class.getDeclaredField("maxQueuedNanos");
+        limit.setAccessible(true);
+        limit.setLong(executors.routes(), Long.MAX_VALUE);
+        limit.setLong(executors.bulk(), Long.MAX_VALUE);
     }
 
     /** Occupies all I/O threads for this time, and returns when they run again. */

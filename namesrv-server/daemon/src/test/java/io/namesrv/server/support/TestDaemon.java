@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.namesrv.core.MonotonicClock;
+import io.namesrv.core.PauseAwareClock;
 import io.namesrv.core.data.RouteTableSizes;
 import io.namesrv.core.route.RouteInfoManager;
 import io.namesrv.core.route.RouteInvariants;
@@ -66,6 +67,7 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
     private final Map<ConfigKey<?>, String> uncheckedSettings = new HashMap<>();
     private TlsOptions tls = TlsOptions.DEFAULT;
     private MonotonicClock monotonicClock = MonotonicClock.system();
+    private MonotonicClock brokerClock = new ClockWithoutPauses(monotonicClock);
     private Clock wallClock = Clock.systemUTC();
     private PeerTimeouts peerTimeouts = LONG_PEER_TIMEOUTS;
     private volatile boolean hidesSlowResponses = true;
@@ -97,8 +99,10 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
         return this;
     }
 
+    /** Replaces the default clock, which hides the pauses of this process from the server. */
     public TestDaemon with(MonotonicClock other) {
         monotonicClock = other;
+        brokerClock = other;
         return this;
     }
 
@@ -174,12 +178,16 @@ public final class TestDaemon implements BeforeEachCallback, AfterEachCallback {
 
     /** Creates another server with the same home directory and the current settings, and does not start it. */
     public NamesrvController newController() throws Exception {
-        return ServerInternals.newController(
+        MonotonicClock steadyClock = ServerClocks.of(wallClock, monotonicClock).steady();
+        NamesrvController created = ServerInternals.newController(
                 loadConfig(),
                 tls.equals(TlsOptions.DEFAULT) ? defaultTlsContexts() : new ReloadingSslContexts(tls),
-                ServerClocks.of(wallClock, monotonicClock),
+                new ServerClocks(wallClock, new PauseAwareClock(brokerClock), steadyClock),
                 peerTimeouts,
                 fatalErrors::add);
+        // Otherwise, the server would reject the queries that a slow machine has delayed.
+        new ServerInternals(created).removeQueueTimeLimits();
+        return created;
     }
 
     /** Returns shared contexts, so that their key is generated only once. */

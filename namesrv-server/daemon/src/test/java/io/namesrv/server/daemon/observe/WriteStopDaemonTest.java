@@ -14,6 +14,7 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.remoting.netty.HostPort;
 import io.namesrv.server.support.BrokerPort;
+import io.namesrv.server.support.ClockWithoutPauses;
 import io.namesrv.server.support.Http;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.SloppyFile;
@@ -44,33 +45,13 @@ class WriteStopDaemonTest {
     @AutoClose
     private final BrokerPort second = new BrokerPort();
 
+    /** The server restarts the timeout of its probes even after a short pause, which could prevent every write stop. */
     @RegisterExtension
     final TestDaemon daemon = new TestDaemon()
-            .with(new ClockWithoutPauses())
+            .with(new ClockWithoutPauses(MonotonicClock.system(), 250))
             .with("adminPort", adminPort)
             .with("checksSilenced", "topic_on_one_broker")
             .with("silentBrokerWriteStop", true);
-
-    /**
-     * Real time, without the pauses of the machine. The server restarts the timeout of its probes after each pause, so
-     * frequent pauses would prevent every write stop.
-     */
-    private static final class ClockWithoutPauses implements MonotonicClock {
-        /** A running server reads its clock more often than this. */
-        private static final long STEP_MAX_MILLIS = 250;
-
-        private final MonotonicClock system = MonotonicClock.system();
-        private long lastRead = system.millis();
-        private long millis;
-
-        @Override
-        public synchronized long millis() {
-            long now = system.millis();
-            millis += Math.min(now - lastRead, STEP_MAX_MILLIS);
-            lastRead = now;
-            return millis;
-        }
-    }
 
     private TestBroker firstBroker() {
         return numbered(1)

@@ -11,6 +11,7 @@ import io.namesrv.core.testing.FreePorts;
 import io.namesrv.core.testing.MostlyWaits;
 import io.namesrv.server.cli.CliInvocation;
 import io.namesrv.server.observe.doctor.finding.Advice;
+import io.namesrv.server.support.ClockWithoutPauses;
 import io.namesrv.server.support.DaemonConnection;
 import io.namesrv.server.support.Request;
 import io.namesrv.server.support.TestBroker;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that three servers tell a broker that is down from a broker that one of them cannot hear. */
 class PeerEvidenceDaemonTest {
 
+    private final MonotonicClock realTime = new ClockWithoutPauses(MonotonicClock.system());
     private final AtomicLong skippedMillis = new AtomicLong();
     private final List<Integer> ports =
             Stream.generate(FreePorts::forServer).limit(3).toList();
@@ -48,7 +50,7 @@ class PeerEvidenceDaemonTest {
     final TestDaemon third = server(2);
 
     private TestDaemon server(int index) {
-        MonotonicClock shared = () -> MonotonicClock.system().millis() + skippedMillis.get();
+        MonotonicClock shared = () -> realTime.millis() + skippedMillis.get();
         return new TestDaemon()
                 .with("listenPort", ports.get(index))
                 .with("comparePeers", all)
