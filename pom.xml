@@ -57,8 +57,9 @@
     <!-- The tests are short. Without the optimizing compiler, they need half of the CPU time. Each TLS context
          encrypts its key in memory, by default with 10,000 iterations. Huge pages save another 5 %. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:ReservedCodeCacheSize=128m -XX:MetaspaceSize=128m -Dkeystore.pkcs12.keyPbeIterationCount=1</test.jvm>
-    <!-- Without these options, the JDK warns about Mockito's agent, Netty's native code and fastjson2's use of Unsafe. -->
-    <test.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
+    <!-- Without these options, the JDK warns about Mockito's agent, Netty's native code and fastjson2's use of Unsafe.
+         Without allowAttachSelf, Mockito and Jazzer start a further JVM to load their agents. -->
+    <test.access>-XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!-- The output of each test class goes to a file next to its report. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Seconds after which a test JVM is ended. JUnit's timeout for each test does not cover constructors and extensions. -->

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the monitor with real garbage collectors, each in a JVM that runs {@link HeapUser}. */
+@Isolated("starts processes")
 final class MemoryMonitorCollectorsTest {
     @TempDir
     private Path directory;

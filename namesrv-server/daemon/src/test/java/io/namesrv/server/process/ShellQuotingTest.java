@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.namesrv.core.testing.NeedsPosix;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a shell reads quoted text unchanged. */
+@Isolated("starts processes")
 class ShellQuotingTest {
     @Test
     void plain_text_gets_no_quotes() {

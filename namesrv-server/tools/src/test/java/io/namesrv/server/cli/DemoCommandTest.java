@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("starts processes")
 class DemoCommandTest {
     @Test
     void demo_shows_the_incident_and_leaves_nothing_behind() {

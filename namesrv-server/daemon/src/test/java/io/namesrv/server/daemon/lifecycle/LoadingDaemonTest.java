@@ -14,8 +14,10 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the pages of the admin server while the server loads its route snapshot at startup. */
+@Isolated("starts processes")
 class LoadingDaemonTest {
     private static final int PORT = FreePorts.forServer();
 

@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the arguments, output and exit codes of {@code bench}. */
+@Isolated("starts processes")
 final class BenchCommandTest {
     private static final String SHORT_RUN = "-w route-16x32 --rounds 2 --seconds 0.02 --warmup 0.01";
 

@@ -42,9 +42,11 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests {@code mqnamesrv check-config --migration}. {@code MigrationCheckFieldTest} uses Apache's real server. */
 @EnabledOnOs(OS.LINUX)
+@Isolated("starts processes")
 final class CheckMigrationDaemonTest {
     private static final Duration FIRST_HANDSHAKE = Duration.ofMinutes(2);
     private static final String ORDERS = "ORDER_TOPIC_CONFIG";

@@ -15,8 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests that a script has its warnings, and a command or a comment for everything that it must repair. */
+@Isolated("starts processes")
 class RepairScriptsDaemonTest extends ProblemsFixture {
     private static final int TOPICS_PER_CLIENT = 30;
 

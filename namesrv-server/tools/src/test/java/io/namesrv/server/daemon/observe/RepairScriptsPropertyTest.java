@@ -34,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @HasLongRun
 @NeedsPosix
+@Isolated("starts processes")
 final class RepairScriptsPropertyTest extends ProblemsFixture {
     private static final int GROUPS = 4;
     private static final int ROUNDS_MAX = 6;

@@ -17,11 +17,13 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that every printed repair lets consumers find new queues before producers do. */
+@Isolated("starts processes")
 class TwoStepRepairsDaemonTest extends ProblemsFixture {
     private static final String WAIT = "sleep 120";
     private static final Topic ORDERS = new Topic("orders");

@@ -10,10 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that commands with names from peers are safe to paste into a shell. */
+@Isolated("starts processes")
 class CommandSuggesterTest {
     private final CommandSuggester suggester =
             new CommandSuggester("127.0.0.1:9876", "127.0.0.1:9876;ns2:9876", List.of(), false, true, false);
