@@ -44,6 +44,12 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
             else location.hash = address;
             """;
 
+    /** The browser changes the address at once, but tells the console only in a later task. */
+    private static final String TRACK_PAGE_CHANGES = """
+            navigation.addEventListener('navigate', event => { window.isChangingPage ||= event.hashChange; });
+            addEventListener('hashchange', () => { window.isChangingPage = false; });
+            """;
+
     private final String origin;
     private final List<Map<String, Object>> startScripts = new ArrayList<>();
     private final List<String> expectedErrors = new ArrayList<>();
@@ -69,6 +75,7 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
         size(1280, 900);
         colourScheme("light");
         languages("en-US");
+        beforeEachDocument(TRACK_PAGE_CHANGES);
         logs(LogType.BROWSER);
         logs(LogType.PERFORMANCE);
     }
@@ -151,15 +158,25 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
     void back(int pages) {
         for (int i = 0; i < pages; i++) {
             driver.navigate().back();
+            awaitPageChange();
         }
     }
 
     void click(String selector) {
         driver.findElement(By.cssSelector(selector)).click();
+        awaitPageChange();
     }
 
     void press(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
+        awaitPageChange();
+    }
+
+    /** Waits until the previous page is gone, if an action has left it. Its text could otherwise satisfy the next wait. */
+    private void awaitPageChange() {
+        eventually(() -> assertThat(script("return window.isChangingPage === true"))
+                .as("change of the page is pending")
+                .isEqualTo(false));
     }
 
     /** Presses the tab key until a matching element has the focus. */

@@ -155,6 +155,7 @@ class OutageBrowserTest {
 
         browser.click(TOPICS + " a:last-child");
         browser.awaitText(names.get(4), others);
+        assertThat(browser.address()).isEqualTo("#/check/topic_unavailable");
         browser.click("a[href^='#/finding/']");
         browser.awaitText(names.get(5), names.get(99));
     }
