@@ -141,11 +141,16 @@ final class Browser implements ExecutionCondition, BeforeEachCallback, AfterEach
         }
     }
 
-    /** Shows each tab in turn, and runs an action in it. */
+    /** Shows each tab in turn, and runs an action in it. Then returns to the tab that has the scripts of this test. */
     void inEachTab(Runnable action) {
-        for (String tab : driver.getWindowHandles()) {
-            driver.switchTo().window(tab);
-            action.run();
+        String own = driver.getWindowHandle();
+        try {
+            for (String tab : driver.getWindowHandles()) {
+                driver.switchTo().window(tab);
+                action.run();
+            }
+        } finally {
+            driver.switchTo().window(own);
         }
     }
 
